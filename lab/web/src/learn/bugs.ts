@@ -46,7 +46,7 @@ export const BUGS: readonly BugMission[] = [
     question: 'Which of the acknowledged messages are missing after the power cut?',
     choices: ['None: they were written to a file', 'Those since the last fsync', 'All of them'],
     places: [
-      { path: 'core/storage/src/main/java/io/trijet/storage/PersistRounds.java', what: 'group commit: one fsync for many sends, whose responses wait for it' },
+      { path: 'core/storage/src/main/java/io/trijet/storage/FsyncRounds.java', what: 'group commit: one fsync for many sends, whose responses wait for it' },
       { path: 'core/storage/src/main/java/io/trijet/storage/CommitLog.java', what: 'where a message is written' },
       { path: 'testing/harness/src/main/java/io/trijet/harness/bug/PowerCut.java', what: 'how the power cut is modelled' },
     ],

@@ -42,22 +42,23 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
     /// Returns this response, or throws `IOException` with the server's message if it is an error.
     public ApiAnswer served() throws IOException {
         if (isOk()) return this;
-        var why = refusal();
+        var why = rejection();
         throw new IOException(
                 url + " rejected the request: " + why.detail() + (why.hint().isEmpty() ? "" : " (" + why.hint() + ")"));
     }
 
     /// The details of an error response.
-    public ProblemDetails refusal() {
-        return refusal(status, body());
+    public ProblemDetails rejection() {
+        return rejection(status, body());
     }
 
     /// The same of a status and a body: the words of a problem document, or the body as it is.
-    public static ProblemDetails refusal(int status, byte[] body) {
-        var told = problem(body).orElse(new ProblemDetails("", "", status, "", "HTTP status " + status, ""));
-        if (!told.detail().isEmpty()) return told;
+    public static ProblemDetails rejection(int status, byte[] body) {
+        var reported = problem(body).orElse(new ProblemDetails("", "", status, "", "HTTP status " + status, ""));
+        if (!reported.detail().isEmpty()) return reported;
         var text = new String(body, StandardCharsets.UTF_8).strip();
-        return new ProblemDetails(told.type(), told.title(), status, text, told.hint(), told.tokenFile());
+        return new ProblemDetails(
+                reported.type(), reported.title(), status, text, reported.hint(), reported.tokenFile());
     }
 
     private static Optional<ProblemDetails> problem(byte[] body) {

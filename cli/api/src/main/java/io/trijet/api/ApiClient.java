@@ -35,7 +35,7 @@ public final class ApiClient implements AutoCloseable {
     private static final Duration TLS_START = Duration.ofSeconds(10);
     private static final AtomicBoolean HAS_SPOKEN_TLS = new AtomicBoolean();
 
-    private static final int REFUSED = 401;
+    private static final int REJECTED = 401;
     private static final String AUTHORIZATION = "Authorization";
 
     private final HttpClient client;
@@ -75,11 +75,11 @@ public final class ApiClient implements AutoCloseable {
         var server = request.uri().getAuthority();
         var known = Optional.ofNullable(taken.get(server)).or(access::authorization);
         var answer = whole(known.isEmpty() ? request : with(request, known.get()), patience);
-        if (answer.status() != REFUSED) return answer;
-        for (var candidate :
-                access.authorizations(request.uri().getHost(), answer.refusal().tokenFile())) {
+        if (answer.status() != REJECTED) return answer;
+        for (var candidate : access.authorizations(
+                request.uri().getHost(), answer.rejection().tokenFile())) {
             var again = whole(with(request, candidate), patience);
-            if (again.status() == REFUSED) continue;
+            if (again.status() == REJECTED) continue;
             taken.put(server, candidate);
             return again;
         }

@@ -35,8 +35,8 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
         if (certificate.isPresent() != key.isPresent())
             throw new IOException(CERTIFICATE + " and " + KEY + " must be used together: set both, or neither");
         if (certificate.isPresent() && trust.isEmpty())
-            throw new IOException(
-                    CERTIFICATE + " needs " + TRUST + ": the file with the CA certificate that issued the nodes' certificates");
+            throw new IOException(CERTIFICATE + " needs " + TRUST
+                    + ": the file with the CA certificate that issued the nodes' certificates");
         return trust.map(issuers -> new ApiTls(issuers, certificate.map(own -> new Identity(own, key.orElseThrow()))));
     }
 

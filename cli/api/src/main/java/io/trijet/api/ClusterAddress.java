@@ -31,7 +31,7 @@ public sealed interface ClusterAddress {
                 && parts.stream().allMatch(part -> part.matches("([^/]+:)?[0-9]{1,5}")))
             return new NameServers(String.join(";", parts));
         if (!text.isBlank() && Files.exists(Path.of(text))) return new ConfigFile(Path.of(text));
-        throw new IllegalArgumentException(
-                "expected a URL (http://mq1:8071), name servers" + " (mq1:9876,mq2:9876) or an existing configuration file");
+        throw new IllegalArgumentException("expected a URL (http://mq1:8071), name servers"
+                + " (mq1:9876,mq2:9876) or an existing configuration file");
     }
 }

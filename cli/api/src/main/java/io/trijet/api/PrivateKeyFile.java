@@ -45,9 +45,12 @@ public final class PrivateKeyFile {
         for (var block : PemFile.read(file).blocks()) {
             if (!block.label().endsWith("PRIVATE KEY")) continue;
             if (block.headers().contains("ENCRYPTED"))
-                throw new IOException("the key in " + file + " uses OpenSSL's legacy encryption: convert it with 'openssl pkcs8 -topk8 -in OLD -out NEW'");
+                throw new IOException("the key in " + file
+                        + " uses OpenSSL's legacy encryption: convert it with 'openssl pkcs8 -topk8 -in OLD -out NEW'");
             if (block.label().startsWith("ENCRYPTED") && password.isEmpty())
-                throw new IOException("the key in " + file + " is encrypted: set tls-key-password-file to a file with its password," + " or decrypt it with 'openssl pkey -in OLD -out NEW'");
+                throw new IOException(
+                        "the key in " + file + " is encrypted: set tls-key-password-file to a file with its password,"
+                                + " or decrypt it with 'openssl pkey -in OLD -out NEW'");
             try {
                 return key(pkcs8(block, password));
             } catch (GeneralSecurityException | IllegalArgumentException e) {

@@ -27,7 +27,8 @@ public final class TlsFailure extends SSLException {
             text.append(each).append(' ');
         var said = text.toString().toLowerCase(Locale.ROOT);
         if (said.contains("subject alternative") || said.contains("no name matching"))
-            return "use a host name or address that is in its certificate ('trijet" + " cert show' lists them), or issue it a new certificate";
+            return "use a host name or address that is in its certificate ('trijet"
+                    + " cert show' lists them), or issue it a new certificate";
         if (said.contains("certificate_required") || said.contains("bad_certificate"))
             return "it requires a client certificate: set TRIJET_TLS_CERTIFICATE and TRIJET_TLS_KEY";
         if (said.contains("unrecognized ssl message")) return "it does not use TLS: use an http:// URL";

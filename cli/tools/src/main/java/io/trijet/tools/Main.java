@@ -37,7 +37,8 @@ import picocli.CommandLine.ScopeType;
         name = "trijet",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
-        description = "Operates a cluster: status and leadership," + " sending and consuming messages, topics and consumer groups.",
+        description = "Operates a cluster: status and leadership,"
+                + " sending and consuming messages, topics and consumer groups.",
         subcommands = {
             StatusCommand.class,
             HistoryCommand.class,

@@ -131,12 +131,12 @@ final class MainTest {
     @Test
     void a_lost_secret_is_replaced_through_the_data_directory(@TempDir Path directory) throws Exception {
         var config = Files.writeString(directory.resolve("node.conf"), "data = " + directory + "   # the log\n");
-        var wish = directory.resolve(SuperUserFile.NAME);
+        var change = directory.resolve(SuperUserFile.NAME);
         var node = CompletableFuture.supplyAsync(() -> {
             try {
-                while (!Files.exists(wish)) Thread.onSpinWait();
-                var text = Files.readString(wish);
-                Files.delete(wish);
+                while (!Files.exists(change)) Thread.onSpinWait();
+                var text = Files.readString(change);
+                Files.delete(change);
                 return text;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -235,7 +235,7 @@ final class MainTest {
     @Test
     void a_wrong_name_is_an_error() throws Exception {
         try (var broker = new AnsweringBroker(request -> request.code() == RequestCode.GET_ROUTEINFO_BY_TOPIC
-                ? Response.refuse(ResponseCode.TOPIC_NOT_EXIST, "no route")
+                ? Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no route")
                 : Response.ok())) {
             for (var command : List.of(
                     "consume nosuch --idle 1",

@@ -60,7 +60,7 @@ final class ResetInPartsTest {
                     .setOut(new PrintWriter(new StringWriter()))
                     .setErr(new PrintWriter(err, true))
                     .execute("group", "reset", "g", "--to-end", "--yes", "--cluster", "http://" + address);
-            assertThat(code).as(err.toString()).isEqualTo(ExitCode.REFUSED);
+            assertThat(code).as(err.toString()).isEqualTo(ExitCode.REJECTED);
             return err.toString();
         } finally {
             node.stop(0);

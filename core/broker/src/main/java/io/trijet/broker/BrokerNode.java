@@ -28,7 +28,7 @@ import io.trijet.protocol.Frame;
 import io.trijet.replication.Membership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.VotersView;
 import io.trijet.replication.TransferOutcome;
@@ -41,7 +41,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.leader.ShardLeaders;
-import io.trijet.shard.quota.Excesses;
+import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.retention.ClusterRetention;
@@ -50,8 +50,8 @@ import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.Catalog;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.index.Checkpoints;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -234,8 +234,8 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Performs a forced recovery of the shard, as `ReplicaHandle.recover` does. The outcome is delivered on the
     /// shard's lane.
-    public void recover(String shardName, RecoveryWish wish, ObjLongConsumer<RecoveryOutcome> outcome) {
-        replicas.named(shardName).recover(wish, outcome);
+    public void recover(String shardName, RecoveryRequest request, ObjLongConsumer<RecoveryOutcome> outcome) {
+        replicas.named(shardName).recover(request, outcome);
     }
 
     /// Transfers the shard's leadership to another member, as `Replication.transfer` does, whichever member is the
@@ -253,18 +253,18 @@ public final class BrokerNode implements AutoCloseable {
     /// Requests a change of the cluster's nodes and of which of them vote in every shard (`raft`). The callback
     /// runs on the first shard's lane with the reason for a rejection, or with empty once the request is safe.
     /// `view` shows the progress of the shards.
-    public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
+    public void changeNodes(NodeList next, Consumer<Optional<String>> rejection) {
         var needed = stillNeeded(next);
-        if (needed.isPresent()) refusal.accept(needed);
+        if (needed.isPresent()) rejection.accept(needed);
         // A node that asks for its own removal is cut off before the answer comes.
-        else replicas.first().changeNodes(next, why -> refusal.accept(why.filter(_ -> !nodes.hasLeftBy(next))));
+        else replicas.first().changeNodes(next, why -> rejection.accept(why.filter(_ -> !nodes.hasLeftBy(next))));
     }
 
     /// Reports why `changeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes
     /// nothing.
-    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> refusal) {
+    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
         var needed = stillNeeded(next);
-        replicas.first().judgeNodes(next, refusal.through(why -> needed.or(() -> why)));
+        replicas.first().judgeNodes(next, rejection.through(why -> needed.or(() -> why)));
     }
 
     private Optional<String> stillNeeded(NodeList next) {
@@ -308,8 +308,8 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// Who was above which quota since this node was started.
-    public List<Excesses.Total> quotaExcesses() {
-        return quotas.excesses().all();
+    public List<QuotaViolations.Total> quotaViolations() {
+        return quotas.violations().all();
     }
 
     /// The cluster's topics and groups, as far as they are safe and known here.
@@ -359,8 +359,8 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Records an operator's confirmation that this node's wall clock is correct. The callback runs on a lane with
     /// the reason for a rejection, or with empty on success.
-    public void confirmClock(Consumer<Optional<String>> refusal) {
-        clock.confirm(refusal);
+    public void confirmClock(Consumer<Optional<String>> rejection) {
+        clock.confirm(rejection);
     }
 
     /// A picture as of now, on the lane of the shard that was seen last.
@@ -403,7 +403,7 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// What comes next of the messages that the shard keeps besides its log: about a MiB.
-    public void kept(String shardName, KeptAsk ask, QueryCaller<KeptAnswer> whenRead) {
+    public void kept(String shardName, KeptFetchRequest ask, QueryCaller<KeptFetchResponse> whenRead) {
         replicas.named(shardName).kept(ask, whenRead);
     }
 

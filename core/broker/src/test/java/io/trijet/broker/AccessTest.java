@@ -207,7 +207,9 @@ final class AccessTest {
         away.start();
         var client = client(2, TEAM_A);
         for (int millis = 0; millis < 5000 && !client.isAnswered(1); millis++) {
-            assertThat(away.broker().access().refusal(TEAM_A, OperatorAccess.toCluster(Action.GET), "test", "10.0.1.1"))
+            assertThat(away.broker()
+                            .access()
+                            .rejection(TEAM_A, OperatorAccess.toCluster(Action.GET), "test", "10.0.1.1"))
                     .isPresent();
             if (client.isClosed || millis == 0) {
                 client = client(2, TEAM_A);

@@ -116,10 +116,10 @@ class ClosedBrokersTest {
         assertThat(wipe(0, "broker-a").code()).isZero();
         assertThat(wipe(0, "broker-c").code()).isZero();
 
-        var refused = wipe(0, "broker-b");
+        var rejected = wipe(0, "broker-b");
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.NO_PERMISSION);
-        assertThat(refused.remark()).contains("broker-b", ": trijet node drain");
+        assertThat(rejected.code()).isEqualTo(ResponseCode.NO_PERMISSION);
+        assertThat(rejected.remark()).contains("broker-b", ": trijet node drain");
         assertThat(permissions(1)).containsExactly(4, 6, 4);
         assertThat(wipe(0, "broker-a").code()).isZero();
     }

@@ -295,13 +295,13 @@ public final class ConsumerWorld {
     }
 
     /// A client's answer to what the broker asked it.
-    public void respond(Node node, ClientLine line, Frame question, int code, MemorySegment body) {
+    public void respond(Node node, ClientLine line, Frame request, int code, MemorySegment body) {
         var frame = new Frame(
                 HeaderEncoding.JSON,
                 code,
                 Language.JAVA,
                 FrameCodec.VERSION,
-                question.opaque(),
+                request.opaque(),
                 Frame.RESPONSE,
                 null,
                 Fields.NONE,

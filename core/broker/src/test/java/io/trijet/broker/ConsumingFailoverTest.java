@@ -265,14 +265,15 @@ final class ConsumingFailoverTest {
         var line = elected.connect();
         var progress = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "1", "commitOffset", "1");
 
-        var refused = elected.ask(elected.node(1), line, RequestCode.UPDATE_CONSUMER_OFFSET, progress);
+        var rejected = elected.ask(elected.node(1), line, RequestCode.UPDATE_CONSUMER_OFFSET, progress);
         int asked = elected.post(elected.node(1), line, RequestCode.QUERY_CONSUMER_OFFSET, progress);
         elected.node(2).start();
         elected.settle();
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(line.answer(asked))
-                .hasValueSatisfying(told -> assertThat(number(told, "offset")).isZero());
+                .hasValueSatisfying(
+                        reported -> assertThat(number(reported, "offset")).isZero());
     }
 
     @Test

@@ -57,7 +57,7 @@ final class CopiesTest {
     private List<TestCluster.Node> keeping() {
         return cluster.nodes.stream()
                 .filter(node ->
-                        node.broker != null && node.group(SHARD).replication().end() > 0)
+                        node.broker != null && node.shard(SHARD).replication().end() > 0)
                 .toList();
     }
 
@@ -69,7 +69,7 @@ final class CopiesTest {
         }
         change(NodeList.formed(members)
                 .after(members.keySet(), new TreeMap<>(), Set.of())
-                .withCopies(3, 3));
+                .withReplicationFactor(3, 3));
         cluster.until(() -> keeping().size() == 3);
     }
 
@@ -78,16 +78,16 @@ final class CopiesTest {
     }
 
     private void change(NodeList list) {
-        var refusals = new ArrayList<Optional<String>>();
-        cluster.nodes.getFirst().broker().changeNodes(list, refusals::add);
-        cluster.until(() -> !refusals.isEmpty());
-        assertThat(refusals.getFirst()).isEmpty();
+        var rejections = new ArrayList<Optional<String>>();
+        cluster.nodes.getFirst().broker().changeNodes(list, rejections::add);
+        cluster.until(() -> !rejections.isEmpty());
+        assertThat(rejections.getFirst()).isEmpty();
         cluster.until(() -> listed().number() == list.number());
     }
 
-    private Optional<Frame> heard(Consumer<Consumer<Optional<Frame>>> question) {
+    private Optional<Frame> heard(Consumer<Consumer<Optional<Frame>>> request) {
         var heard = new ArrayList<Optional<Frame>>();
-        question.accept(heard::add);
+        request.accept(heard::add);
         cluster.until(() -> !heard.isEmpty());
         return heard.getFirst();
     }
@@ -195,7 +195,7 @@ final class CopiesTest {
             var answer = heard(whenKnown -> requests.ask(
                             NAMES.get(SHARD),
                             RequestCode.READ_QUEUE,
-                            QueuePageHandler.question(wanted),
+                            QueuePageHandler.request(wanted),
                             Response.NO_BODY,
                             without.config.own().broker(),
                             whenKnown))
@@ -315,7 +315,7 @@ final class CopiesTest {
         cluster.node(4).kill();
         cluster.until(() -> listed().with(NodeList.Role.AWAY).size() == 1);
         cluster.pass(Duration.ofSeconds(5));
-        assertThat(cluster.node(0).group(0).replication().replicas())
+        assertThat(cluster.node(0).shard(0).replication().replicas())
                 .extracting(ReplicationView.ReplicaView::role)
                 .containsExactly("leader", "follower", "follower", "follower", "learner");
     }

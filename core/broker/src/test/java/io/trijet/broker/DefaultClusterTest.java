@@ -40,9 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Requests of RocketMQ's clients and tools to a cluster like that of `./trijet up`:
 /// three nodes with three broker names, in `raft`.
 class DefaultClusterTest {
-    private static final List<String> GROUPS = List.of("broker-a", "broker-b", "broker-c");
+    private static final List<String> BROKER_NAMES = List.of("broker-a", "broker-b", "broker-c");
 
-    private final TestCluster cluster = new TestCluster(ReplicationMode.RAFT, 3, GROUPS, UnaryOperator.identity());
+    private final TestCluster cluster =
+            new TestCluster(ReplicationMode.RAFT, 3, BROKER_NAMES, UnaryOperator.identity());
 
     @BeforeEach
     void start() {
@@ -98,9 +99,9 @@ class DefaultClusterTest {
     /// Tools compare it with the address of the broker name, to find the queue that the message is in.
     @Test
     void a_message_is_stored_under_the_address_of_its_broker_name() {
-        for (int group = 0; group < GROUPS.size(); group++) {
-            var sent = new TestClient(cluster, cluster.node(group), group).sendMessage("T", "body");
-            var address = new Address("10.0.0." + (group + 1), 10_911 + 100 * group);
+        for (int shard = 0; shard < BROKER_NAMES.size(); shard++) {
+            var sent = new TestClient(cluster, cluster.node(shard), shard).sendMessage("T", "body");
+            var address = new Address("10.0.0." + (shard + 1), 10_911 + 100 * shard);
             assertThat(MessageId.parse(TestClient.field(sent, "msgId")).storeHost())
                     .isEqualTo(WireHost.of(address));
         }
@@ -128,7 +129,7 @@ class DefaultClusterTest {
         assertThat(route.code()).isEqualTo(ResponseCode.SUCCESS);
         assertThat(TopicRoute.fromJson(Json.read(route.body())).queues())
                 .extracting(QueueCounts::brokerName)
-                .containsExactlyInAnyOrderElementsOf(GROUPS);
+                .containsExactlyInAnyOrderElementsOf(BROKER_NAMES);
     }
 
     @Test
@@ -221,9 +222,9 @@ class DefaultClusterTest {
                 "+cleanup.polcy=DELETE"
             })
     void a_topics_attribute_that_would_do_nothing_is_refused_by_name(String attribute) {
-        var refused = createTopic(1, attribute);
-        assertThat(refused.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
-        assertThat(refused.remark()).contains("attribute " + attribute.substring(1), "has no effect here");
+        var rejected = createTopic(1, attribute);
+        assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+        assertThat(rejected.remark()).contains("attribute " + attribute.substring(1), "has no effect here");
         assertThat(createTopic(1, "+message.type=FIFO,+cleanup.policy=DELETE").code())
                 .isZero();
     }

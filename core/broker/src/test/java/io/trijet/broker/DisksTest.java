@@ -47,7 +47,7 @@ final class DisksTest {
             use(node, 30);
         }
         var placed = NodeList.formed(members).after(members.keySet(), new TreeMap<>(), Set.of());
-        assertThat(change(placed.withCopies(3, NAMES.size()))).isEmpty();
+        assertThat(change(placed.withReplicationFactor(3, NAMES.size()))).isEmpty();
         cluster.pass(Duration.ofSeconds(5));
         assertThat(keeping()).containsExactly(1, 2, 3);
         var client = new TestClient(cluster, cluster.node(1), SHARD);
@@ -63,7 +63,7 @@ final class DisksTest {
     private List<Integer> keeping() {
         return cluster.nodes.stream()
                 .filter(node ->
-                        node.broker != null && node.group(SHARD).replication().end() > 0)
+                        node.broker != null && node.shard(SHARD).replication().end() > 0)
                 .map(cluster.nodes::indexOf)
                 .toList();
     }
@@ -73,17 +73,17 @@ final class DisksTest {
     }
 
     private Optional<String> change(NodeList list) {
-        var refusals = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(list, refusals::add);
-        cluster.until(() -> !refusals.isEmpty());
-        return refusals.getFirst();
+        var rejections = new ArrayList<Optional<String>>();
+        cluster.node(0).broker().changeNodes(list, rejections::add);
+        cluster.until(() -> !rejections.isEmpty());
+        return rejections.getFirst();
     }
 
     private Optional<String> dryRun(NodeList list) {
-        var refusals = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().judgeNodes(list, refusals::add);
-        cluster.until(() -> !refusals.isEmpty());
-        return refusals.getFirst();
+        var rejections = new ArrayList<Optional<String>>();
+        cluster.node(0).broker().judgeNodes(list, rejections::add);
+        cluster.until(() -> !rejections.isEmpty());
+        return rejections.getFirst();
     }
 
     @Test

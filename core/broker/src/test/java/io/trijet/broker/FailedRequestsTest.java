@@ -221,7 +221,7 @@ final class FailedRequestsTest implements Meter {
     @Test
     void an_exception_in_a_later_step_of_a_checksum_is_reported_to_its_caller() {
         behaveAsAServer();
-        var told = new ArrayList<String>();
+        var reported = new ArrayList<String>();
         leader.broker().checksum(TestCluster.GROUP, 0, Long.MAX_VALUE, new ChecksumCaller() {
             private int steps;
 
@@ -233,17 +233,17 @@ final class FailedRequestsTest implements Meter {
 
             @Override
             public void done(LogChecksum checksum) {
-                told.add("done");
+                reported.add("done");
             }
 
             @Override
-            public void refused(String why) {
-                told.add(why);
+            public void rejected(String why) {
+                reported.add(why);
             }
         });
-        cluster.until(() -> !told.isEmpty() || !fatal.isEmpty());
+        cluster.until(() -> !reported.isEmpty() || !fatal.isEmpty());
         assertThat(fatal).isEmpty();
-        assertThat(told).singleElement().asString().contains("internal error");
+        assertThat(reported).singleElement().asString().contains("internal error");
     }
 
     @Test

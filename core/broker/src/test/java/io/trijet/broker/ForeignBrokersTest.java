@@ -125,20 +125,20 @@ class ForeignBrokersTest {
         var other = new TestCluster(ReplicationMode.SINGLE, 1);
         other.start();
 
-        var refused = register(
+        var rejected = register(
                 new TestClient(other, other.node(0)), who(OLD, ADDRESS, 0), version(1), topic("T", 4), topic("U", 4));
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
-        assertThat(refused.remark()).contains("foreign-brokers = true");
+        assertThat(rejected.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
+        assertThat(rejected.remark()).contains("foreign-brokers = true");
     }
 
     @Test
     void a_name_of_this_cluster_is_refused() {
         cluster.start();
 
-        var refused = register(client(), who(TestCluster.GROUP, ADDRESS, 0), version(1), topic("T", 4), topic("U", 4));
+        var rejected = register(client(), who(TestCluster.GROUP, ADDRESS, 0), version(1), topic("T", 4), topic("U", 4));
 
-        assertThat(refused.remark()).contains("has a broker name broker-a itself");
+        assertThat(rejected.remark()).contains("has a broker name broker-a itself");
         assertThat(queues("U")).isEmpty();
         assertThat(cluster.node(0).count(BrokerMetric.FOREIGN_BROKERS_REFUSED)).isOne();
     }
@@ -176,9 +176,9 @@ class ForeignBrokersTest {
         cluster.start();
         var old = registered();
         var slave = client();
-        var told = register(slave, who(OLD, "10.0.0.9:10911", 1), version(1), topic("T", 9), topic("U", 9));
-        assertThat(TestClient.field(told, "masterAddr")).isEqualTo(ADDRESS);
-        assertThat(TestClient.field(told, "haServerAddr")).isEqualTo(ADDRESS + "1");
+        var reported = register(slave, who(OLD, "10.0.0.9:10911", 1), version(1), topic("T", 9), topic("U", 9));
+        assertThat(TestClient.field(reported, "masterAddr")).isEqualTo(ADDRESS);
+        assertThat(TestClient.field(reported, "haServerAddr")).isEqualTo(ADDRESS + "1");
         assertThat(queues("T")).containsExactly("broker-old:4:6");
 
         old.ask(RequestCode.UNREGISTER_BROKER, who(OLD, ADDRESS, 0));

@@ -49,7 +49,7 @@ class ForwardingTest {
     }
 
     private long stored(int node) {
-        return cluster.node(node).group().queues().stream()
+        return cluster.node(node).shard().queues().stream()
                 .filter(queue -> queue.queue().equals(new QueueKey("T", 0)))
                 .mapToLong(NodeView.QueueView::maxOffset)
                 .sum();
@@ -133,7 +133,7 @@ class ForwardingTest {
     @Test
     void a_node_that_leaves_waits_for_the_answers_to_what_it_handed_over() {
         var client = follower();
-        cluster.node(0).machine.disk().forceTakes(300_000_000, 300_000_000);
+        cluster.node(0).machine.disk().fsyncTakes(300_000_000, 300_000_000);
         int number = client.sendMessage("T", 0, "asked before", MessageProperties.NONE);
         cluster.pass(Duration.ofMillis(50));
         var drained = new ArrayList<Boolean>();
@@ -195,7 +195,7 @@ class ForwardingTest {
         var client = follower();
         cluster.network.cutOneWay(new NodeId("n2"), N1);
         cluster.node(2).broker().promote(TestCluster.GROUP, false, _ -> {});
-        cluster.until(() -> cluster.node(0).group().replication().leader().equals(Optional.of(new NodeId("n2"))));
+        cluster.until(() -> cluster.node(0).shard().replication().leader().equals(Optional.of(new NodeId("n2"))));
 
         client.sendMessage("T", 0, "too late", MessageProperties.NONE);
         cluster.pass(Duration.ofMillis(50));

@@ -144,6 +144,6 @@ class GroupsPerBrokerTest {
     void each_in_turn_removes_it_everywhere() {
         for (var broker : BROKERS) delete(broker, true);
 
-        assertThat(cluster.node(0).group().subscriptionGroups()).isEmpty();
+        assertThat(cluster.node(0).shard().subscriptionGroups()).isEmpty();
     }
 }

@@ -182,11 +182,11 @@ class HalfMessagesOnDiskTest {
 
         cluster.node(1).start();
         cluster.until(() -> cluster.node(1).broker().view().serving()
-                && cluster.node(1).group().replication().safeEnd()
-                        == cluster.node(0).group().replication().end());
+                && cluster.node(1).shard().replication().safeEnd()
+                        == cluster.node(0).shard().replication().end());
         assertThat(cluster.node(1).machine.meter().count(ReplicationMetric.RESEEDED))
                 .isOne();
-        assertThat(cluster.node(1).group().replication().start()).isPositive();
+        assertThat(cluster.node(1).shard().replication().start()).isPositive();
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(3));
         cluster.node(1).broker().promote(TestCluster.GROUP, true, _ -> {});

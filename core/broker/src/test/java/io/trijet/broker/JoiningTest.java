@@ -47,8 +47,8 @@ final class JoiningTest {
         }
 
         @Override
-        public void change(NodeList next, Consumer<Optional<String>> refusal) {
-            node.broker().changeNodes(next, refusal);
+        public void change(NodeList next, Consumer<Optional<String>> rejection) {
+            node.broker().changeNodes(next, rejection);
         }
     }
 
@@ -115,7 +115,8 @@ final class JoiningTest {
                 .extracting(Listed::node)
                 .extracting(NodeId::name)
                 .containsExactlyInAnyOrder("n0", "n1", "n2", "n3", "n4");
-        assertThat(cluster.node(0).broker().nodeList().placement().copies()).isEqualTo(3);
+        assertThat(cluster.node(0).broker().nodeList().placement().replicationFactor())
+                .isEqualTo(3);
     }
 
     @Test
@@ -189,7 +190,7 @@ final class JoiningTest {
         start(3, Optional.empty(), 2_000_000);
         start(4, Optional.empty(), 3_000_000);
         cluster.pass(Duration.ofSeconds(5));
-        assertThat(refusal(with(3)).orElseThrow()).startsWith("n3 has to copy 2.0 MiB and has room for 1.6 MiB");
+        assertThat(rejection(with(3)).orElseThrow()).startsWith("n3 has to copy 2.0 MiB and has room for 1.6 MiB");
         assertThat(cluster.node(0).broker().nodeList().isAsFormed()).isTrue();
         change(with(4));
     }
@@ -202,16 +203,16 @@ final class JoiningTest {
         return before.after(voters, coming, Set.of());
     }
 
-    private Optional<String> refusal(NodeList next) {
-        var refusals = new ArrayList<Optional<String>>();
-        cluster.node(0).broker().changeNodes(next, refusals::add);
-        cluster.until(() -> !refusals.isEmpty());
-        return refusals.getFirst();
+    private Optional<String> rejection(NodeList next) {
+        var rejections = new ArrayList<Optional<String>>();
+        cluster.node(0).broker().changeNodes(next, rejections::add);
+        cluster.until(() -> !rejections.isEmpty());
+        return rejections.getFirst();
     }
 
     /// Returns once node 0 goes by it.
     private void change(NodeList next) {
-        assertThat(refusal(next)).isEmpty();
+        assertThat(rejection(next)).isEmpty();
         cluster.until(() -> cluster.node(0).broker().nodeList().equals(next));
     }
 }

@@ -88,9 +88,9 @@ class LimitsTest {
         for (int i = 0; i < 3; i++)
             assertThat(createGroup(client, "g" + i).code()).isZero();
 
-        var refused = createGroup(client, "g3");
+        var rejected = createGroup(client, "g3");
 
-        assertThat(refused.remark()).contains("max-topics = 3");
+        assertThat(rejected.remark()).contains("max-topics = 3");
         var all = client.ask(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, Fields.NONE);
         assertThat(TestClient.field(all, "totalGroupNum")).isEqualTo("3");
     }
@@ -121,10 +121,10 @@ class LimitsTest {
             assertThat(client.await(client.sendMessage("T", 0, "m" + i, half)).code())
                     .isZero();
 
-        var refused = client.await(client.sendMessage("T", 0, "one too many", half));
+        var rejected = client.await(client.sendMessage("T", 0, "one too many", half));
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(refused.remark()).contains("max-pending-transactions is 2");
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(rejected.remark()).contains("max-pending-transactions is 2");
         assertThat(client.sendMessage("T", "an ordinary one").code()).isZero();
     }
 
@@ -188,8 +188,8 @@ class LimitsTest {
     }
 
     /// So many offsets, and as many locked queues.
-    private static BrokerLimits withProgress(int most) {
-        return BrokerLimits.defaults().with(Limit.MAX_CONSUMER_OFFSETS, most).with(Limit.MAX_QUEUE_LOCKS, most);
+    private static BrokerLimits withProgress(int max) {
+        return BrokerLimits.defaults().with(Limit.MAX_CONSUMER_OFFSETS, max).with(Limit.MAX_QUEUE_LOCKS, max);
     }
 
     @Test
@@ -200,10 +200,10 @@ class LimitsTest {
         var topics = new String[8_000];
         for (int i = 0; i < topics.length; i++) topics[i] = topic("x".repeat(120) + i);
 
-        var refused = createTopics(client, topics);
+        var rejected = createTopics(client, topics);
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
-        assertThat(refused.remark()).contains("one change may take 1048512");
+        assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+        assertThat(rejected.remark()).contains("one change may take 1048512");
         assertThat(createTopics(client, topics[0]).code()).isZero();
     }
 

@@ -60,25 +60,25 @@ final class NewShardsTest {
                     .isZero();
     }
 
-    private Optional<String> refusal(String name) {
+    private Optional<String> rejection(String name) {
         var members = new LinkedHashMap<NodeId, Address>();
         for (var node : cluster.nodes) {
             var clients = node.config.own().broker();
             members.put(node.config.self(), new Address(clients.host(), clients.port() + 1));
         }
         var known = cluster.node(0).broker().nodeList();
-        var refusals = new ArrayList<Optional<String>>();
+        var rejections = new ArrayList<Optional<String>>();
         var list = known.isAsFormed() ? NodeList.formed(members) : known;
-        cluster.node(0).broker().changeNodes(list.withShard(name), refusals::add);
-        cluster.until(() -> !refusals.isEmpty());
-        return refusals.getFirst();
+        cluster.node(0).broker().changeNodes(list.withShard(name), rejections::add);
+        cluster.until(() -> !rejections.isEmpty());
+        return rejections.getFirst();
     }
 
     private void restart(int node) {
         cluster.node(node).kill();
         cluster.node(node).start();
         cluster.until(() -> cluster.node(node).broker().view().serving());
-        cluster.until(() -> cluster.node(node).group().replication().hasCaughtUp());
+        cluster.until(() -> cluster.node(node).shard().replication().hasCaughtUp());
     }
 
     private TopicRoute route(int node, String topic) {
@@ -110,7 +110,7 @@ final class NewShardsTest {
 
     @Test
     void it_takes_messages_once_every_node_has_it_and_consumers_know_it() {
-        assertThat(refusal(NEW)).isEmpty();
+        assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(0, Stage.READABLE) && has(1, Stage.READABLE));
         assertThat(permissions(0, "plain")).containsEntry(NEW, 4);
         assertThat(permissions(1, "ordered")).containsOnlyKeys("broker-a", "broker-b", "broker-c");
@@ -124,15 +124,15 @@ final class NewShardsTest {
         for (var node : cluster.nodes) node.cutPower();
         cluster.start();
         for (var node : cluster.nodes)
-            assertThat(node.group(3).queues())
+            assertThat(node.shard(3).queues())
                     .anySatisfy(queue -> assertThat(queue.maxOffset()).isOne());
     }
 
     @Test
     void one_that_comes_while_another_waits_is_known_to_consumers_at_once_and_for_a_minute() {
-        assertThat(refusal(NEW)).isEmpty();
+        assertThat(rejection(NEW)).isEmpty();
         cluster.pass(Duration.ofSeconds(30));
-        assertThat(refusal("broker-e")).isEmpty();
+        assertThat(rejection("broker-e")).isEmpty();
         cluster.pass(Duration.ofSeconds(5));
         assertThat(permissions(0, "plain")).containsEntry("broker-e", 4);
         cluster.pass(Duration.ofSeconds(55));
@@ -143,15 +143,15 @@ final class NewShardsTest {
 
     @Test
     void a_name_that_cannot_be_is_refused_with_the_reason() {
-        assertThat(refusal("broker-b").orElseThrow()).contains("a broker name broker-b already");
-        assertThat(refusal("broker=d").orElseThrow()).contains("without blank, comma and =");
-        assertThat(refusal(NEW)).isEmpty();
-        assertThat(refusal(NEW).orElseThrow()).contains("a broker name broker-d already");
+        assertThat(rejection("broker-b").orElseThrow()).contains("a broker name broker-b already");
+        assertThat(rejection("broker=d").orElseThrow()).contains("without blank, comma and =");
+        assertThat(rejection(NEW)).isEmpty();
+        assertThat(rejection(NEW).orElseThrow()).contains("a broker name broker-d already");
     }
 
     @Test
     void each_node_tells_the_others_the_address_of_the_new_one() {
-        assertThat(refusal(NEW)).isEmpty();
+        assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(0, Stage.READABLE));
         for (var node : cluster.nodes)
             assertThat(cluster.node(0).broker().requests().addressOf(node.config.self(), NEW))
@@ -164,7 +164,7 @@ final class NewShardsTest {
         var away = cluster.node(2);
         away.kill();
         cluster.pass(Duration.ofSeconds(5));
-        assertThat(refusal(NEW)).isEmpty();
+        assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(0, Stage.READABLE));
         away.opensNewShards = false;
         away.start();
@@ -181,7 +181,7 @@ final class NewShardsTest {
 
         away.openNewShards();
         cluster.until(() -> away.broker().view(NEW).isPresent());
-        cluster.until(() -> away.group(3).replication().voters().now().contains(away.config.self()));
+        cluster.until(() -> away.shard(3).replication().voters().now().contains(away.config.self()));
         assertThat(permissions(2, "plain")).containsKey(NEW);
         cluster.pass(Duration.ofSeconds(1));
         assertThat(replicasOfNew()).hasSize(3);
@@ -202,7 +202,7 @@ final class NewShardsTest {
         var failing = cluster.node(2);
         failing.opensNewShards = false;
         restart(2);
-        assertThat(refusal(NEW)).isEmpty();
+        assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(2, Stage.COMING));
         failing.machine.disk().leave(0);
         failing.openNewShards();

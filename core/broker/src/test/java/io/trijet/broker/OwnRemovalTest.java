@@ -47,14 +47,14 @@ final class OwnRemovalTest {
     }
 
     private List<Optional<String>> ask(int node, NodeList next) {
-        var refusals = new ArrayList<Optional<String>>();
-        cluster.node(node).broker().changeNodes(next, refusals::add);
-        return refusals;
+        var rejections = new ArrayList<Optional<String>>();
+        cluster.node(node).broker().changeNodes(next, rejections::add);
+        return rejections;
     }
 
-    private Optional<String> answer(List<Optional<String>> refusals) {
-        cluster.until(() -> !refusals.isEmpty());
-        return refusals.getFirst();
+    private Optional<String> answer(List<Optional<String>> rejections) {
+        cluster.until(() -> !rejections.isEmpty());
+        return rejections.getFirst();
     }
 
     @Test

@@ -55,7 +55,7 @@ final class PlannedLeaderChangeTest {
         cluster.opener = ReplicationFactory::open;
         cluster.start();
         for (var topic : List.of(COMMITTED, ONE_WAY)) new TestClient(cluster, leader()).sendMessage(topic, "first");
-        for (var node : cluster.nodes) node.machine.disk().forceTakes(MILLI, random.nextLong(2, 20) * MILLI);
+        for (var node : cluster.nodes) node.machine.disk().fsyncTakes(MILLI, random.nextLong(2, 20) * MILLI);
         cluster.pass(Duration.ofSeconds(1));
     }
 
@@ -156,7 +156,7 @@ final class PlannedLeaderChangeTest {
     }
 
     private long stored(String topic) {
-        return leader().group().queues().stream()
+        return leader().shard().queues().stream()
                 .filter(queue -> queue.queue().topic().equals(topic))
                 .mapToLong(NodeView.QueueView::maxOffset)
                 .sum();
@@ -198,7 +198,7 @@ final class PlannedLeaderChangeTest {
         start(1);
         var leader = leader();
         var client = new TestClient(cluster, leader);
-        cluster.nodes.forEach(node -> node.machine.disk().forceTakes(50 * MILLI, 50 * MILLI));
+        cluster.nodes.forEach(node -> node.machine.disk().fsyncTakes(50 * MILLI, 50 * MILLI));
 
         stop(leader, () -> sendOneWay(client));
 
@@ -214,8 +214,8 @@ final class PlannedLeaderChangeTest {
         var halves = new ArrayList<Frame>();
         for (int i = 0; i < 3; i++) halves.add(client.await(sendHalf(client)));
         var unsafe = new TestClient(cluster, leader);
-        cluster.nodes.forEach(node -> node.machine.disk().forceTakes(100 * MILLI, 100 * MILLI));
-        long end = leader.group().replication().end();
+        cluster.nodes.forEach(node -> node.machine.disk().fsyncTakes(100 * MILLI, 100 * MILLI));
+        long end = leader.shard().replication().end();
         sendHalf(unsafe);
         cluster.pass(Duration.ofMillis(10));
         // A decision on the record that is not safe yet keeps those behind it waiting.
@@ -242,7 +242,7 @@ final class PlannedLeaderChangeTest {
         var leader = leader();
         var client = new TestClient(cluster, leader);
         var half = client.await(sendHalf(client));
-        cluster.nodes.forEach(node -> node.machine.disk().forceTakes(100 * MILLI, 100 * MILLI));
+        cluster.nodes.forEach(node -> node.machine.disk().fsyncTakes(100 * MILLI, 100 * MILLI));
         leader.broker().transfer(TestCluster.GROUP, follower().config.self(), _ -> {});
 
         commit(client, half);

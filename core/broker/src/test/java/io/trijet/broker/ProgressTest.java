@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ProgressTest {
     private static final Fields PROGRESS =
             Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "1");
-    private static final int MOST_WAITING = 8;
+    private static final int MAX_WAITING = 8;
     private static final Duration PAUSE = Duration.ofMillis(400);
 
     private TestCluster cluster = new TestCluster(ReplicationMode.RAFT, 3);
@@ -44,11 +44,11 @@ final class ProgressTest {
 
     @ParameterizedTest
     @ValueSource(ints = {RequestCode.QUERY_CONSUMER_OFFSET, RequestCode.GET_CONSUME_STATS})
-    void progress_is_told_when_it_is_safe_and_not_before(int question) {
+    void progress_is_told_when_it_is_safe_and_not_before(int request) {
         var client = client(UnaryOperator.identity());
         assertThat(client.ask(RequestCode.UPDATE_CONSUMER_OFFSET, PROGRESS).code())
                 .isZero();
-        int asked = client.send(question, PROGRESS);
+        int asked = client.send(request, PROGRESS);
         cluster.pass(PAUSE);
         assertThat(client.isAnswered(asked)).isFalse();
 
@@ -59,14 +59,14 @@ final class ProgressTest {
 
     @Test
     void no_more_questions_wait_than_the_limit_says() {
-        var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, MOST_WAITING);
+        var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, MAX_WAITING);
         var client = client(settings -> settings.with(limits));
         int last = 0;
-        for (int i = 0; i < MOST_WAITING; i++) last = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
+        for (int i = 0; i < MAX_WAITING; i++) last = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
 
-        var refused = client.ask(RequestCode.QUERY_CONSUMER_OFFSET, PROGRESS);
+        var rejected = client.ask(RequestCode.QUERY_CONSUMER_OFFSET, PROGRESS);
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         cluster.network.healAll();
         assertThat(client.await(last).code()).isZero();
         assertThat(client.ask(RequestCode.QUERY_CONSUMER_OFFSET, PROGRESS).code())

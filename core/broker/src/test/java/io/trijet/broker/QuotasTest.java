@@ -18,7 +18,7 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.quota.Excesses;
+import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.world.LinkQuality;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ final class QuotasTest {
         private final List<Long> latencies = new ArrayList<>();
         private final Map<Integer, Long> sentNanos = new TreeMap<>();
         private int stored;
-        private int refused;
+        private int rejected;
 
         Producer(String user, int bytes) {
             this.user = user;
@@ -91,7 +91,7 @@ final class QuotasTest {
                 var answer = line.answer(number);
                 answer.ifPresent(known -> {
                     if (known.code() == ResponseCode.SUCCESS) stored++;
-                    else refused++;
+                    else rejected++;
                     latencies.add(line.answeredNanos(number) - sentNanos.getOrDefault(number, 0L));
                 });
                 return answer.isPresent();
@@ -126,7 +126,7 @@ final class QuotasTest {
             world.world.runFor(MILLI);
             bob.takeAnswers();
         }
-        assertThat(bob.refused).isZero();
+        assertThat(bob.rejected).isZero();
         return bob.slowestButOnePercent();
     }
 
@@ -151,7 +151,7 @@ final class QuotasTest {
             ann.keepBusy(world.leader(), 1);
             world.world.runFor(MILLI);
         }
-        assertThat(ann.refused).isZero();
+        assertThat(ann.rejected).isZero();
         // A second's amount comes at once.
         assertThat(ann.stored).isBetween(1080, 1101);
         assertThat(ann.slowestButOnePercent()).isBetween(8 * MILLI, 12 * MILLI);
@@ -169,13 +169,13 @@ final class QuotasTest {
 
         // One second's amount at once, one held back, and the one with which that is more than a second.
         assertThat(ann.stored).isEqualTo(21);
-        assertThat(ann.refused).isEqualTo(9);
-        var refusal = ann.line.answer(numbers.getLast()).orElseThrow();
-        assertThat(refusal.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(refusal.remark()).contains("user:ann", "quota-in = 10/s", "broker-a");
-        assertThat(world.leader().broker().quotaExcesses())
+        assertThat(ann.rejected).isEqualTo(9);
+        var rejection = ann.line.answer(numbers.getLast()).orElseThrow();
+        assertThat(rejection.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(rejection.remark()).contains("user:ann", "quota-in = 10/s", "broker-a");
+        assertThat(world.leader().broker().quotaViolations())
                 .containsExactly(
-                        new Excesses.Total(SettingScope.parse(ANN).orElseThrow(), QuotaKind.MESSAGES_IN, 11, 9));
+                        new QuotaViolations.Total(SettingScope.parse(ANN).orElseThrow(), QuotaKind.MESSAGES_IN, 11, 9));
         assertThat(world.leader().count(BrokerMetric.REQUESTS_REFUSED_BY_QUOTA)).isEqualTo(9);
 
         var bob = new Producer("bob", 10);
@@ -213,8 +213,8 @@ final class QuotasTest {
         ann.takeAnswers();
 
         assertThat(ann.stored).isEqualTo(10);
-        assertThat(other.broker().quotaExcesses()).hasSize(1);
-        assertThat(leader.broker().quotaExcesses()).isEmpty();
+        assertThat(other.broker().quotaViolations()).hasSize(1);
+        assertThat(leader.broker().quotaViolations()).isEmpty();
     }
 
     @Test
@@ -272,8 +272,8 @@ final class QuotasTest {
         world.world.runFor(2 * SECOND);
 
         assertThat(consumer.answer(held).map(Frame::code)).hasValue(ResponseCode.SUCCESS);
-        var told = world.ask(leader, consumer, RequestCode.QUERY_CONSUMER_OFFSET, progress);
-        assertThat(told.fields().get("offset")).isEqualTo("70");
+        var reported = world.ask(leader, consumer, RequestCode.QUERY_CONSUMER_OFFSET, progress);
+        assertThat(reported.fields().get("offset")).isEqualTo("70");
     }
 
     @Test
@@ -296,9 +296,9 @@ final class QuotasTest {
         var first = new Producer("ann", 10);
         var second = new Producer("ann", 10);
         first.post(world.leader());
-        int refused = second.post(world.leader());
+        int rejected = second.post(world.leader());
         world.world.runFor(SECOND);
-        assertThat(second.line.answer(refused).orElseThrow().remark())
+        assertThat(second.line.answer(rejected).orElseThrow().remark())
                 .contains("user:ann", "quota-connections = 1", "this node");
 
         first.line.hangUp();

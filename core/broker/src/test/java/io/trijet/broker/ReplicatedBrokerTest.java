@@ -41,10 +41,10 @@ class ReplicatedBrokerTest {
 
         var follower = new TestClient(cluster, cluster.node(1));
         assertThat(TestClient.text(MessageCodec.body(view(follower, id), 0))).isEqualTo("hello");
-        assertThat(cluster.node(1).group().topics())
-                .isEqualTo(cluster.node(0).group().topics());
-        assertThat(cluster.node(1).group().queues())
-                .isEqualTo(cluster.node(0).group().queues());
+        assertThat(cluster.node(1).shard().topics())
+                .isEqualTo(cluster.node(0).shard().topics());
+        assertThat(cluster.node(1).shard().queues())
+                .isEqualTo(cluster.node(0).shard().queues());
     }
 
     @Test
@@ -125,7 +125,7 @@ class ReplicatedBrokerTest {
 
         cluster.node(1).start();
         cluster.pass(Duration.ofSeconds(2));
-        assertThat(cluster.node(0).group().replication().acknowledgement()).isEqualTo(Acknowledgement.WHEN_SAFE);
+        assertThat(cluster.node(0).shard().replication().acknowledgement()).isEqualTo(Acknowledgement.WHEN_SAFE);
 
         assertThat(client.sendMessage("T", "again").code()).isZero();
         assertThat(view(client, TestClient.field(answer, "msgId")).byteSize()).isPositive();
@@ -160,7 +160,7 @@ class ReplicatedBrokerTest {
         cluster.pass(Duration.ofSeconds(2));
 
         assertThat(TestClient.text(MessageCodec.body(view(client, id), 0))).isEqualTo("DAMAGE-ME");
-        assertThat(cluster.node(0).group().damage()).isEmpty();
+        assertThat(cluster.node(0).shard().damage()).isEmpty();
         assertThat(cluster.node(0).machine.meter().count(StorageMetric.DAMAGE_REPAIRED))
                 .isEqualTo(1);
         assertThat(client.sendMessage("T", "after").code()).isZero();
@@ -182,10 +182,10 @@ class ReplicatedBrokerTest {
 
         cluster.pass(Duration.ofSeconds(4));
 
-        assertThat(cluster.node(1).group().damage()).isEmpty();
+        assertThat(cluster.node(1).shard().damage()).isEmpty();
         assertThat(cluster.node(1).view().serving()).isTrue();
-        assertThat(cluster.node(1).group().queues())
-                .isEqualTo(cluster.node(0).group().queues());
+        assertThat(cluster.node(1).shard().queues())
+                .isEqualTo(cluster.node(0).shard().queues());
     }
 
     @Test
@@ -259,9 +259,9 @@ class ReplicatedBrokerTest {
         var ends = new ArrayList<String>();
         while (ends.size() < 20) {
             var asking = new TestClient(cluster, cluster.node(0));
-            int question = asking.send(RequestCode.GET_MAX_OFFSET, Fields.of("topic", "T", "queueId", "0"));
-            cluster.until(() -> asking.isClosed || asking.isAnswered(question));
-            var answer = asking.isClosed ? null : asking.answer(question);
+            int request = asking.send(RequestCode.GET_MAX_OFFSET, Fields.of("topic", "T", "queueId", "0"));
+            cluster.until(() -> asking.isClosed || asking.isAnswered(request));
+            var answer = asking.isClosed ? null : asking.answer(request);
             if (answer != null && answer.code() == 0) ends.add(TestClient.field(answer, "offset"));
         }
         assertThat(ends).containsOnly("12");
@@ -281,10 +281,10 @@ class ReplicatedBrokerTest {
         }
         settle(0, 2);
 
-        assertThat(cluster.node(0).group().topics())
-                .isEqualTo(cluster.node(1).group().topics());
-        assertThat(cluster.node(0).group().queues())
-                .isEqualTo(cluster.node(1).group().queues());
+        assertThat(cluster.node(0).shard().topics())
+                .isEqualTo(cluster.node(1).shard().topics());
+        assertThat(cluster.node(0).shard().queues())
+                .isEqualTo(cluster.node(1).shard().queues());
         assertThat(cluster.node(0).count(BrokerMetric.REBUILDS)).isPositive();
     }
 
@@ -306,8 +306,8 @@ class ReplicatedBrokerTest {
 
         assertThat(cluster.node(1).machine.meter().count(ReplicationMetric.RESEEDED))
                 .isOne();
-        var leader = cluster.node(0).group();
-        var follower = cluster.node(1).group();
+        var leader = cluster.node(0).shard();
+        var follower = cluster.node(1).shard();
         assertThat(follower.replication().start())
                 .isPositive()
                 .isEqualTo(leader.replication().start());
@@ -325,7 +325,7 @@ class ReplicatedBrokerTest {
         for (int i = 0; i < 60; i++) client.sendMessage("T", body);
         cluster.until(() -> follower.count(BrokerMetric.LOG_BYTES_DELETED) > 0);
         settle(1);
-        long start = follower.group().replication().start();
+        long start = follower.shard().replication().start();
         follower.kill();
         var checkpoints = follower.machine.disk().directory("group-0").directory("checkpoints");
         for (var name : checkpoints.names()) checkpoints.delete(name);
@@ -335,9 +335,9 @@ class ReplicatedBrokerTest {
         settle(1);
 
         assertThat(follower.machine.meter().count(ReplicationMetric.RESEEDED)).isEqualTo(1);
-        assertThat(follower.group().replication().start()).isGreaterThanOrEqualTo(start);
-        assertThat(follower.group().topics()).isEqualTo(cluster.node(0).group().topics());
-        assertThat(follower.group().queues().getFirst().maxOffset()).isEqualTo(60);
+        assertThat(follower.shard().replication().start()).isGreaterThanOrEqualTo(start);
+        assertThat(follower.shard().topics()).isEqualTo(cluster.node(0).shard().topics());
+        assertThat(follower.shard().queues().getFirst().maxOffset()).isEqualTo(60);
         assertThat(client.sendMessage("T", "after").code()).isZero();
     }
 
@@ -352,9 +352,9 @@ class ReplicatedBrokerTest {
         for (int i = 0; i < 15; i++) client.sendMessage("T", body);
         settle(1);
         follower.kill();
-        var group = follower.machine.disk().directory("group-0");
-        group.directory("log").rot(String.format("%020d", 0), 1_000, 3);
-        var checkpoints = group.directory("checkpoints");
+        var shard = follower.machine.disk().directory("group-0");
+        shard.directory("log").rot(String.format("%020d", 0), 1_000, 3);
+        var checkpoints = shard.directory("checkpoints");
         for (var name : checkpoints.names()) checkpoints.delete(name);
         for (int i = 0; i < 10; i++) client.sendMessage("T", body);
         cluster.until(() -> leader.count(BrokerMetric.LOG_BYTES_DELETED) > 0);
@@ -366,10 +366,10 @@ class ReplicatedBrokerTest {
 
         assertThat(follower.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
                 .isEqualTo(1);
-        assertThat(follower.group().damage()).isEmpty();
-        assertThat(follower.group().replication().start())
-                .isEqualTo(leader.group().replication().start());
-        assertThat(follower.group().queues()).isEqualTo(leader.group().queues());
+        assertThat(follower.shard().damage()).isEmpty();
+        assertThat(follower.shard().replication().start())
+                .isEqualTo(leader.shard().replication().start());
+        assertThat(follower.shard().queues()).isEqualTo(leader.shard().queues());
         assertThat(client.sendMessage("T", "after").code()).isZero();
     }
 
@@ -383,18 +383,18 @@ class ReplicatedBrokerTest {
         for (int i = 0; i < 15; i++) client.sendMessage("T", body);
         settle(1);
         long segment = cluster.node(0).config.settings().storage().segmentBytes();
-        assertThat(follower.group().replication().end()).isGreaterThan(segment + 100_000);
+        assertThat(follower.shard().replication().end()).isGreaterThan(segment + 100_000);
         var log = follower.machine.disk().directory("group-0").directory("log");
         log.rot(String.format("%020d", segment), 1_000, 3);
         for (int i = 0; i < 10; i++) client.sendMessage("T", body);
 
         cluster.until(() -> follower.count(BrokerMetric.LOG_BYTES_DELETED) > 0);
 
-        assertThat(follower.group().replication().start()).isEqualTo(segment);
+        assertThat(follower.shard().replication().start()).isEqualTo(segment);
 
         assertThat(follower.machine.meter().count(StorageMetric.DAMAGED_RANGES_FOUND))
                 .isPositive();
-        assertThat(follower.group().damage()).isEmpty();
+        assertThat(follower.shard().damage()).isEmpty();
     }
 
     /// A megabyte or two of log, indexed and checkpointed as it comes.
@@ -427,7 +427,7 @@ class ReplicatedBrokerTest {
                 .map(node -> node.broker().view())
                 .filter(view -> !view.shards().isEmpty())
                 .map(view -> view.shards().getFirst())
-                .filter(group -> group.replication().leadership() instanceof Leadership.Leading)
+                .filter(shard -> shard.replication().leadership() instanceof Leadership.Leading)
                 .findFirst();
         var view = cluster.node(number).broker().view();
         return leader.isPresent()

@@ -48,8 +48,8 @@ class RequestRouterTest {
     }
 
     /// At the client address of a group.
-    private TestClient client(int node, int group) {
-        return new TestClient(cluster, cluster.node(node), group);
+    private TestClient client(int node, int shard) {
+        return new TestClient(cluster, cluster.node(node), shard);
     }
 
     private static Fields send(String topic, String brokerName) {
@@ -65,8 +65,8 @@ class RequestRouterTest {
         return answer;
     }
 
-    private long messages(int node, int group, String topic) {
-        return cluster.node(node).group(group).queues().stream()
+    private long messages(int node, int shard, String topic) {
+        return cluster.node(node).shard(shard).queues().stream()
                 .filter(queue -> queue.queue().equals(new QueueKey(topic, 0)))
                 .mapToLong(NodeView.QueueView::maxOffset)
                 .sum();
@@ -79,26 +79,26 @@ class RequestRouterTest {
     @Test
     void a_send_goes_to_the_group_it_names_from_whichever_node() {
         for (int node = 0; node < 3; node++) {
-            for (int group = 0; group < 3; group++) {
-                var answer = send(client(node), "T", NAMES.get(group), "from " + node);
-                assertThat(groupOf(answer)).isEqualTo(group);
+            for (int shard = 0; shard < 3; shard++) {
+                var answer = send(client(node), "T", NAMES.get(shard), "from " + node);
+                assertThat(groupOf(answer)).isEqualTo(shard);
                 assertThat(TestClient.field(answer, "queueOffset")).isEqualTo("" + node);
             }
         }
         cluster.pass(Duration.ofSeconds(1));
-        for (int group = 0; group < 3; group++)
-            assertThat(messages(2, group, "T")).isEqualTo(3);
+        for (int shard = 0; shard < 3; shard++)
+            assertThat(messages(2, shard, "T")).isEqualTo(3);
     }
 
     /// Clients before RocketMQ 5 name none, and an asynchronous sender that tries again elsewhere names the one
     /// that it tried first.
     @Test
     void a_send_goes_to_the_group_whose_address_it_came_to_whatever_it_names() {
-        for (int group = 1; group < 3; group++) {
-            assertThat(groupOf(client(0, group).sendMessage("T", "m"))).isEqualTo(group);
-            assertThat(groupOf(send(client(0, group), "T", "broker-a", "m"))).isEqualTo(group);
-            assertThat(groupOf(send(client(0, group), "T", "broker-of-old", "m")))
-                    .isEqualTo(group);
+        for (int shard = 1; shard < 3; shard++) {
+            assertThat(groupOf(client(0, shard).sendMessage("T", "m"))).isEqualTo(shard);
+            assertThat(groupOf(send(client(0, shard), "T", "broker-a", "m"))).isEqualTo(shard);
+            assertThat(groupOf(send(client(0, shard), "T", "broker-of-old", "m")))
+                    .isEqualTo(shard);
         }
         assertThat(groupOf(client(2).sendMessage("T", "m"))).isZero();
     }
@@ -110,7 +110,7 @@ class RequestRouterTest {
 
         for (int node = 0; node < 3; node++) {
             assertThat(cluster.node(node).view().topics()).hasSize(1);
-            assertThat(cluster.node(node).group(1).topics()).isEmpty();
+            assertThat(cluster.node(node).shard(1).topics()).isEmpty();
         }
         var made = cluster.node(0).view().topics().getFirst();
         assertThat(made.readQueues()).isEqualTo(4);
@@ -181,11 +181,11 @@ class RequestRouterTest {
         for (var name : NAMES) send(client(0), "T", name, "m");
         cluster.pass(Duration.ofSeconds(1));
 
-        for (int group = 0; group < 3; group++) {
-            var stats = client(2, group).ask(RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", "T"));
+        for (int shard = 0; shard < 3; shard++) {
+            var stats = client(2, shard).ask(RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", "T"));
             assertThat(TopicStats.fromJson(Json.read(stats.body())).queues())
                     .hasSize(4)
-                    .containsKey(new MessageQueue("T", NAMES.get(group), 0));
+                    .containsKey(new MessageQueue("T", NAMES.get(shard), 0));
         }
         var unknown = client(2).ask(RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", "U"));
         assertThat(unknown.code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
@@ -216,11 +216,11 @@ class RequestRouterTest {
         }
         var fields = Fields.of(
                 "topic", "T", "key", "k1", "maxNum", "10", "beginTimestamp", "0", "endTimestamp", "" + Long.MAX_VALUE);
-        for (int group = 0; group < 3; group++) {
-            var found = client(2, group).ask(RequestCode.QUERY_MESSAGE, fields);
+        for (int shard = 0; shard < 3; shard++) {
+            var found = client(2, shard).ask(RequestCode.QUERY_MESSAGE, fields);
             assertThat(MessageCodec.decodeAll(found.body()))
                     .extracting(message -> TestClient.text(message.body()))
-                    .containsExactly(NAMES.get(group));
+                    .containsExactly(NAMES.get(shard));
         }
     }
 
@@ -283,14 +283,14 @@ class RequestRouterTest {
                         .code())
                 .isEqualTo(ResponseCode.QUERY_NOT_FOUND);
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).group(2).offsets()).hasSize(1);
+        assertThat(cluster.node(0).shard(2).offsets()).hasSize(1);
 
-        for (int group = 0; group < 3; group++) {
-            var deleted = client(1, group).ask(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
+        for (int shard = 0; shard < 3; shard++) {
+            var deleted = client(1, shard).ask(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
             assertThat(deleted.code()).as(deleted.remark()).isZero();
         }
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).group(2).offsets()).isEmpty();
+        assertThat(cluster.node(0).shard(2).offsets()).isEmpty();
         assertThat(cluster.node(2).view().topics())
                 .extracting(topic -> topic.name())
                 .doesNotContain("T");
@@ -307,8 +307,8 @@ class RequestRouterTest {
 
         assertThat(LockedQueues.fromJson(Json.read(answer.body())).queues()).containsExactlyElementsOf(wanted);
         var other = new QueueLockRequest("g", "c2", wanted).encode();
-        var refused = client(0).ask(RequestCode.LOCK_BATCH_MQ, Fields.NONE, other);
-        assertThat(LockedQueues.fromJson(Json.read(refused.body())).queues()).isEmpty();
+        var rejected = client(0).ask(RequestCode.LOCK_BATCH_MQ, Fields.NONE, other);
+        assertThat(LockedQueues.fromJson(Json.read(rejected.body())).queues()).isEmpty();
         assertThat(client(2).ask(RequestCode.UNLOCK_BATCH_MQ, Fields.NONE, body).code())
                 .isZero();
         cluster.pass(Duration.ofSeconds(1));

@@ -108,8 +108,8 @@ final class RolesTest {
     void tools_of_rocketmq_see_what_a_user_may_by_its_roles() {
         put(cluster, "Role:developers", "Topic:dev-*", "Allow");
         give("developers");
-        var told = ask(cluster, ADMIN, RequestCode.AUTH_GET_ACL, Fields.of("subject", "User:ann"));
-        assertThat(new String(told.body().toArray(ValueLayout.JAVA_BYTE), UTF_8))
+        var reported = ask(cluster, ADMIN, RequestCode.AUTH_GET_ACL, Fields.of("subject", "User:ann"));
+        assertThat(new String(reported.body().toArray(ValueLayout.JAVA_BYTE), UTF_8))
                 .contains("\"subject\":\"User:ann\"", "Topic:dev-*", "\"role\":\"developers\"");
     }
 

@@ -109,7 +109,7 @@ final class SecretRotationTest {
                     .isZero();
     }
 
-    private void assertRefused(Credentials user) {
+    private void assertRejected(Credentials user) {
         for (int node = 0; node < 3; node++)
             assertThat(client(node, user).sendMessage("orders", "m").remark()).contains("check signature failed");
     }
@@ -144,7 +144,7 @@ final class SecretRotationTest {
                 assertThat(sender.await(number).code())
                         .as("%s: %s", number, sender.answer(number).remark())
                         .isZero();
-        assertRefused(FORMER);
+        assertRejected(FORMER);
     }
 
     @Test
@@ -157,7 +157,7 @@ final class SecretRotationTest {
         cluster.start();
         assertServed(FORMER);
         cluster.pass(OVERLAP);
-        assertRefused(FORMER);
+        assertRejected(FORMER);
         assertServed(NEW);
         assertThat(account().rotation()).isEmpty();
     }
@@ -193,7 +193,7 @@ final class SecretRotationTest {
         assertServed(FORMER);
         assertDone(finish());
         assertDone(finish());
-        assertRefused(FORMER);
+        assertRejected(FORMER);
         assertDone(rotate(third));
         assertServed(NEW);
         assertServed(third);
@@ -208,7 +208,7 @@ final class SecretRotationTest {
         assertDone(admin.ask(RequestCode.AUTH_UPDATE_USER, Fields.of("username", "team"), disabled.encode()));
         assertServed(FORMER);
         assertDone(admin.ask(RequestCode.AUTH_UPDATE_USER, Fields.of("username", "team"), info(NEW)));
-        assertRefused(FORMER);
+        assertRejected(FORMER);
         assertServed(NEW);
     }
 
@@ -219,17 +219,17 @@ final class SecretRotationTest {
         var broker = cluster.node(1).broker();
         for (var user : List.of(FORMER, NEW)) assertThat(denialOfCall(user)).isEmpty();
         for (var user : List.of(FORMER, NEW))
-            assertThat(broker.access().refusal(user, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
+            assertThat(broker.access().rejection(user, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
                     .isEmpty();
         assertThat(broker.access()
-                        .refusal(
+                        .rejection(
                                 new Credentials("team", "x"),
                                 OperatorAccess.toCluster(Action.UPDATE),
                                 "test",
                                 "10.0.1.1"))
                 .isPresent();
         assertDone(finish());
-        assertThat(broker.access().refusal(FORMER, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
+        assertThat(broker.access().rejection(FORMER, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
                 .isPresent();
         assertThat(denialOfCall(FORMER)).contains("check signature failed.");
     }
@@ -241,7 +241,7 @@ final class SecretRotationTest {
         mac.init(new SecretKeySpec(user.secret().getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
         var signature = HexFormat.of().withUpperCase().formatHex(mac.doFinal(time.getBytes(StandardCharsets.UTF_8)));
         var proof = Optional.of(new SignedText(user.user(), time, signature));
-        return cluster.node(1).broker().access().refusal(proof, List.of(), "call", new Address("10.0.1.1", 1));
+        return cluster.node(1).broker().access().rejection(proof, List.of(), "call", new Address("10.0.1.1", 1));
     }
 
     @Test

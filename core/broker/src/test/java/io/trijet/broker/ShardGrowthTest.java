@@ -38,7 +38,7 @@ final class ShardGrowthTest {
             members.put(node.config.self(), node.config.own().broker());
         var placed = NodeList.formed(members)
                 .after(members.keySet(), new TreeMap<>(), Set.of())
-                .withCopies(3, 3);
+                .withReplicationFactor(3, 3);
         cluster.node(0).broker().changeNodes(placed, _ -> {});
         cluster.pass(Duration.ofSeconds(25));
         assertThat(listed()).isEqualTo(placed);
@@ -53,7 +53,7 @@ final class ShardGrowthTest {
         assertThat(listed().added()).hasSize(3);
         for (var node : cluster.nodes) {
             assertThat(IntStream.range(0, 6)
-                            .filter(shard -> node.group(shard).replication().end() > 0))
+                            .filter(shard -> node.shard(shard).replication().end() > 0))
                     .hasSize(4);
             assertThat(IntStream.range(0, 6).filter(node::leads))
                     .as("led by " + node.config.self())

@@ -30,7 +30,7 @@ class SharedAddressTest {
         return cluster;
     }
 
-    private static long groupOf(Frame answer) {
+    private static long shardOf(Frame answer) {
         assertThat(answer.code()).as(answer.remark()).isZero();
         return MessageId.parse(TestClient.field(answer, "msgId")).physicalOffset() >>> 48;
     }
@@ -57,7 +57,7 @@ class SharedAddressTest {
         for (int node = 0; node < 3; node++) {
             var client = new TestClient(cluster, cluster.node(node));
 
-            assertThat(groupOf(client.sendMessage("T", "m"))).isEqualTo(node);
+            assertThat(shardOf(client.sendMessage("T", "m"))).isEqualTo(node);
             cluster.pass(Duration.ofSeconds(1));
 
             var stats = client.ask(RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", "T"));
@@ -71,13 +71,13 @@ class SharedAddressTest {
     void who_names_a_broker_at_a_shared_address_means_that_one() {
         var cluster = started(_ -> false);
         var client = new TestClient(cluster, cluster.node(0));
-        for (int group = 0; group < 3; group++) {
+        for (int shard = 0; shard < 3; shard++) {
             var fields = Fields.builder()
                     .addAll(TestClient.sendFields("T", 0, MessageProperties.NONE))
-                    .add("n", NAMES.get(group))
+                    .add("n", NAMES.get(shard))
                     .build();
-            assertThat(groupOf(client.ask(RequestCode.SEND_MESSAGE_V2, fields, TestClient.bytes("m"))))
-                    .isEqualTo(group);
+            assertThat(shardOf(client.ask(RequestCode.SEND_MESSAGE_V2, fields, TestClient.bytes("m"))))
+                    .isEqualTo(shard);
         }
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.broker.log.LogChecksum;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -104,8 +104,8 @@ class SingleNodeTest {
 
         cluster.pass(Duration.ofSeconds(70));
 
-        assertThat(cluster.node(0).group().damage()).hasSize(1);
-        assertThat(cluster.node(0).group().damage().getFirst().file()).isEqualTo("log/00000000000000000000");
+        assertThat(cluster.node(0).shard().damage()).hasSize(1);
+        assertThat(cluster.node(0).shard().damage().getFirst().file()).isEqualTo("log/00000000000000000000");
         assertThat(new TestClient(cluster, cluster.node(0))
                         .sendMessage("T", "after")
                         .code())
@@ -161,7 +161,7 @@ class SingleNodeTest {
 
         assertThat(answer.code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
         assertThat(broken.code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
-        assertThat(cluster.node(0).group().queues()).isEmpty();
+        assertThat(cluster.node(0).shard().queues()).isEmpty();
     }
 
     @Test
@@ -256,11 +256,11 @@ class SingleNodeTest {
         cluster.until(() -> cluster.node(0).count(BrokerMetric.CHECKPOINTS) > 0);
         create(client, "after", 2);
         client.sendMessage("after", "hello");
-        var before = cluster.node(0).group();
+        var before = cluster.node(0).shard();
 
         cluster.node(0).kill();
         cluster.start();
-        var after = cluster.node(0).group();
+        var after = cluster.node(0).shard();
 
         assertThat(after.topics()).isEqualTo(before.topics());
         assertThat(after.queues()).isEqualTo(before.queues());
@@ -273,7 +273,7 @@ class SingleNodeTest {
                 1,
                 settings -> settings.with(BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, 3)));
         small.start();
-        small.node(0).machine.disk().forceTakes(1_000_000_000, 1_000_000_000);
+        small.node(0).machine.disk().fsyncTakes(1_000_000_000, 1_000_000_000);
         var client = new TestClient(small, small.node(0));
         var numbers = new ArrayList<Integer>();
         for (int i = 0; i < 5; i++)
@@ -289,7 +289,7 @@ class SingleNodeTest {
     void a_disk_that_does_not_confirm_in_time_is_told_as_its_timeout() {
         var client = started();
         client.sendMessage("T", "before");
-        cluster.node(0).machine.disk().forceTakes(4_000_000_000L, 4_000_000_000L);
+        cluster.node(0).machine.disk().fsyncTakes(4_000_000_000L, 4_000_000_000L);
 
         var answer = client.sendMessage("T", "late");
 
@@ -326,7 +326,7 @@ class SingleNodeTest {
     void a_draining_node_answers_what_waits_and_takes_nothing_new() {
         var client = started();
         client.sendMessage("T", "before");
-        cluster.node(0).machine.disk().forceTakes(300_000_000, 300_000_000);
+        cluster.node(0).machine.disk().fsyncTakes(300_000_000, 300_000_000);
         int waiting = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
         cluster.pass(Duration.ofMillis(50));
         var drained = new ArrayList<Boolean>();
@@ -397,7 +397,7 @@ class SingleNodeTest {
         var client =
                 new TestClient(cluster, cluster.node(0), cluster.node(0).machine.lane("another"));
         var numbers = new ArrayList<Integer>();
-        cluster.node(0).machine.disk().forceTakes(1_000_000, 1_000_000);
+        cluster.node(0).machine.disk().fsyncTakes(1_000_000, 1_000_000);
         for (int i = 0; i < 50; i++) numbers.add(client.sendMessage("T", 0, "m" + i, MessageProperties.NONE));
 
         var codes = numbers.stream().map(number -> client.await(number).code()).toList();
@@ -419,13 +419,13 @@ class SingleNodeTest {
         assertThat(answer.code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
         assertThat(answer.remark()).contains("% full");
         assertThat(cluster.node(0).count(BrokerMetric.SENDS_REFUSED_DISK_FULL)).isEqualTo(1);
-        assertThat(cluster.node(0).view().shards().getFirst().refusals())
+        assertThat(cluster.node(0).view().shards().getFirst().rejections())
                 .singleElement()
-                .satisfies(refusal -> assertThat(refusal.kind()).isEqualTo(Refusal.Kind.SENDS))
-                .satisfies(refusal -> assertThat(refusal.why()).isEqualTo(answer.remark()));
+                .satisfies(rejection -> assertThat(rejection.kind()).isEqualTo(Rejection.Kind.SENDS))
+                .satisfies(rejection -> assertThat(rejection.why()).isEqualTo(answer.remark()));
         disk.leaveAll();
         cluster.pass(Duration.ofSeconds(2));
-        assertThat(cluster.node(0).view().shards().getFirst().refusals()).isEmpty();
+        assertThat(cluster.node(0).view().shards().getFirst().rejections()).isEmpty();
     }
 
     /// Before anybody looks how full the disk is: what is filled ahead of the log takes some, and then no more.
@@ -439,9 +439,9 @@ class SingleNodeTest {
         int taken = 0;
         while (client.sendMessage("T", body).code() == ResponseCode.SUCCESS) taken++;
 
-        var refused = client.sendMessage("T", body);
-        assertThat(refused.code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
-        assertThat(refused.remark())
+        var rejected = client.sendMessage("T", body);
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
+        assertThat(rejected.remark())
                 .startsWith("the disk of node n0 is 100 % full")
                 .contains("free some space");
         disk.leaveAll();
@@ -469,7 +469,7 @@ class SingleNodeTest {
         for (int i = 0; i < 20; i++) client.sendMessage("T", "m" + i);
         var whole = checksum(0, Long.MAX_VALUE);
 
-        assertThat(whole.to()).isEqualTo(cluster.node(0).group().replication().safeEnd());
+        assertThat(whole.to()).isEqualTo(cluster.node(0).shard().replication().safeEnd());
         assertThat(checksum(0, whole.to())).isEqualTo(whole);
     }
 

@@ -61,7 +61,7 @@ class SizeTest {
                         i -> "{\"groupName\":\"group-" + i + "\"}");
             }
             for (int i = 0; i < count; i += 2) client.send(RequestCode.UPDATE_CONSUMER_OFFSET, progress(i, 1));
-            cluster.until(() -> cluster.node(1).group().state().offsetCount() == count / 2);
+            cluster.until(() -> cluster.node(1).shard().state().offsetCount() == count / 2);
         }
 
         private void create(int code, String name, int from, IntFunction<String> each) {
@@ -116,10 +116,10 @@ class SizeTest {
         var small = new Filled(FEW);
         var large = new Filled(MANY);
         for (var activity : ACTIVITIES) {
-            long least = bytesOf(() -> activity.work.accept(small));
+            long min = bytesOf(() -> activity.work.accept(small));
             assertThat(bytesOf(() -> activity.work.accept(large)))
-                    .as("bytes allocated by %s; %d where there are few topics", activity.name, least)
-                    .isLessThan(least + ROOM_BYTES);
+                    .as("bytes allocated by %s; %d where there are few topics", activity.name, min)
+                    .isLessThan(min + ROOM_BYTES);
         }
     }
 

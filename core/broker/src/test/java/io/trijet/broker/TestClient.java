@@ -41,7 +41,7 @@ final class TestClient implements SimulatedConnection.Client {
     final List<Frame> pushes = new ArrayList<>();
     private ByteArrayOutputStream atServer = new ByteArrayOutputStream();
     private ByteArrayOutputStream atClient = new ByteArrayOutputStream();
-    private final int group;
+    private final int shard;
     private int opaque;
     boolean isClosed;
     int version = FrameCodec.VERSION;
@@ -54,8 +54,8 @@ final class TestClient implements SimulatedConnection.Client {
     }
 
     /// At the client address of the group with this number.
-    TestClient(TestCluster cluster, TestCluster.Node node, int group) {
-        this(cluster, node, node.machine.lane(TestCluster.GROUP), group);
+    TestClient(TestCluster cluster, TestCluster.Node node, int shard) {
+        this(cluster, node, node.machine.lane(TestCluster.GROUP), shard);
     }
 
     /// A client whose connection belongs to another lane than its group's.
@@ -63,9 +63,9 @@ final class TestClient implements SimulatedConnection.Client {
         this(cluster, node, lane, 0);
     }
 
-    private TestClient(TestCluster cluster, TestCluster.Node node, Lane lane, int group) {
+    private TestClient(TestCluster cluster, TestCluster.Node node, Lane lane, int shard) {
         this.cluster = cluster;
-        this.group = group;
+        this.shard = shard;
         this.broker = node.broker();
         connection = new SimulatedConnection(
                 cluster.network,
@@ -167,7 +167,7 @@ final class TestClient implements SimulatedConnection.Client {
 
     private void serve(SimulatedConnection from, MemorySegment bytes) {
         atServer.writeBytes(bytes.toArray(ValueLayout.JAVA_BYTE));
-        atServer = frames(atServer, frame -> broker.handle(frame, from, group));
+        atServer = frames(atServer, frame -> broker.handle(frame, from, shard));
     }
 
     @Override

@@ -128,16 +128,16 @@ final class TestCluster {
             return seen.getFirst();
         }
 
-        NodeView.ShardView group() {
-            return group(0);
+        NodeView.ShardView shard() {
+            return shard(0);
         }
 
-        NodeView.ShardView group(int number) {
+        NodeView.ShardView shard(int number) {
             return view().shards().get(number);
         }
 
         boolean leads(int number) {
-            return group(number).replication().leadership() instanceof Leadership.Leading;
+            return shard(number).replication().leadership() instanceof Leadership.Leading;
         }
 
         long count(BrokerMetric metric) {
@@ -155,15 +155,15 @@ final class TestCluster {
 
     /// Group number i is led by node i at first, counted round. Each has a client address of its own on each
     /// node.
-    TestCluster(ReplicationMode mode, int count, List<String> groups, UnaryOperator<NodeConfig.Settings> change) {
-        this(mode, count, groups, change, _ -> groups.size() > 1);
+    TestCluster(ReplicationMode mode, int count, List<String> brokerNames, UnaryOperator<NodeConfig.Settings> change) {
+        this(mode, count, brokerNames, change, _ -> brokerNames.size() > 1);
     }
 
     /// `hasOwnAddresses`: whether the groups of this node have client addresses of their own.
     TestCluster(
             ReplicationMode mode,
             int count,
-            List<String> groups,
+            List<String> brokerNames,
             UnaryOperator<NodeConfig.Settings> change,
             IntPredicate hasOwnAddresses) {
         world = new World(42);
@@ -183,7 +183,7 @@ final class TestCluster {
                     "cluster-1",
                     member.node(),
                     members,
-                    groups,
+                    brokerNames,
                     mode,
                     new LiveSettings(settings, new TestSettings()),
                     hasOwnAddresses.test(i) ? addresses(member, NodeConfig.MAX_SHARDS) : List.of());
@@ -204,10 +204,10 @@ final class TestCluster {
                 config.addresses());
     }
 
-    private static List<Address> addresses(NodeConfig.Member member, int groups) {
+    private static List<Address> addresses(NodeConfig.Member member, int shardCount) {
         var first = member.broker();
-        return IntStream.range(0, groups)
-                .mapToObj(group -> new Address(first.host(), first.port() + 100 * group))
+        return IntStream.range(0, shardCount)
+                .mapToObj(shard -> new Address(first.host(), first.port() + 100 * shard))
                 .toList();
     }
 

@@ -53,6 +53,6 @@ final class TestSettings implements SettingsReader {
         var own = first.retention();
         var keep = all.containsKey(RETENTION) ? Duration.ofSeconds(Long.parseLong(all.get(RETENTION))) : own.keep();
         return first.with(limits)
-                .with(new Retention.Limits(keep, own.maxBytes(), own.earlyPercent(), own.refusePercent()));
+                .with(new Retention.Limits(keep, own.maxBytes(), own.earlyPercent(), own.rejectPercent()));
     }
 }

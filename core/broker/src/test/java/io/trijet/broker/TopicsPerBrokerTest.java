@@ -198,7 +198,7 @@ class TopicsPerBrokerTest {
         for (var broker : BROKERS) deleteOn(broker);
 
         assertThat(route()).isEmpty();
-        assertThat(cluster.node(2).group().topics()).isEmpty();
+        assertThat(cluster.node(2).shard().topics()).isEmpty();
     }
 
     @Test
@@ -240,8 +240,8 @@ class TopicsPerBrokerTest {
         assertThat(listed)
                 .hasValueSatisfying(topic -> assertThat(topic.attributes()).isEmpty());
 
-        var wish = topic("U", 4, 6).add("attributes", "+trijet.brokers={}").build();
-        assertThat(ask(BROKERS.getFirst(), RequestCode.UPDATE_AND_CREATE_TOPIC, wish)
+        var change = topic("U", 4, 6).add("attributes", "+trijet.brokers={}").build();
+        assertThat(ask(BROKERS.getFirst(), RequestCode.UPDATE_AND_CREATE_TOPIC, change)
                         .code())
                 .isEqualTo(ResponseCode.INVALID_PARAMETER);
     }

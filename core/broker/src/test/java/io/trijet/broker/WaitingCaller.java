@@ -8,15 +8,15 @@ import java.util.Optional;
 /// Waits for a checksum until it leaves, and remembers what it was told.
 public final class WaitingCaller implements ChecksumCaller {
     private Optional<LogChecksum> answer = Optional.empty();
-    private Optional<String> refusal = Optional.empty();
+    private Optional<String> rejection = Optional.empty();
     private boolean isGone;
 
     public Optional<LogChecksum> answer() {
         return answer;
     }
 
-    public Optional<String> refusal() {
-        return refusal;
+    public Optional<String> rejection() {
+        return rejection;
     }
 
     public void leave() {
@@ -34,7 +34,7 @@ public final class WaitingCaller implements ChecksumCaller {
     }
 
     @Override
-    public void refused(String why) {
-        refusal = Optional.of(why);
+    public void rejected(String why) {
+        rejection = Optional.of(why);
     }
 }

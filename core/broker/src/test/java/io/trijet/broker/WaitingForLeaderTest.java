@@ -41,8 +41,8 @@ class WaitingForLeaderTest {
     /// Node 0 dies, and the others know that it led no longer.
     private void loseLeader() {
         cluster.node(0).kill();
-        cluster.until(() -> cluster.node(1).group().replication().leader().isEmpty()
-                && cluster.node(2).group().replication().leader().isEmpty());
+        cluster.until(() -> cluster.node(1).shard().replication().leader().isEmpty()
+                && cluster.node(2).shard().replication().leader().isEmpty());
     }
 
     private void promote(int node) {
@@ -50,7 +50,7 @@ class WaitingForLeaderTest {
     }
 
     private long stored(int node) {
-        return cluster.node(node).group().queues().stream()
+        return cluster.node(node).shard().queues().stream()
                 .filter(queue -> queue.queue().equals(new QueueKey("T", 0)))
                 .mapToLong(NodeView.QueueView::maxOffset)
                 .sum();
@@ -119,7 +119,7 @@ class WaitingForLeaderTest {
         var client = client(1);
         cluster.node(0).kill();
         cluster.pass(Duration.ofMillis(5));
-        assertThat(cluster.node(1).group().replication().leader()).isPresent();
+        assertThat(cluster.node(1).shard().replication().leader()).isPresent();
         int number = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
         cluster.pass(Duration.ofMillis(500));
         assertThat(client.isAnswered(number) || client.isClosed).isFalse();
@@ -149,7 +149,7 @@ class WaitingForLeaderTest {
     @Test
     void a_question_for_a_route_waits_only_a_moment_if_another_node_hears_the_leader() {
         cluster.network.cut(new NodeId("n0"), new NodeId("n1"));
-        cluster.until(() -> cluster.node(1).group().replication().leader().isEmpty());
+        cluster.until(() -> cluster.node(1).shard().replication().leader().isEmpty());
         var client = client(1);
         int route = client.send(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", "T"));
         cluster.pass(Duration.ofMillis(510));
@@ -178,7 +178,7 @@ class WaitingForLeaderTest {
         promote(1);
         cluster.until(() -> cluster.node(1).leads(0));
         var client = client(1);
-        var questions = List.of(
+        var queries = List.of(
                 client.send(RequestCode.GET_MAX_OFFSET, Fields.of("topic", "T", "queueId", "0")),
                 client.send(
                         RequestCode.QUERY_CONSUMER_OFFSET,
@@ -187,12 +187,12 @@ class WaitingForLeaderTest {
                         RequestCode.SEARCH_OFFSET_BY_TIMESTAMP,
                         Fields.of("topic", "T", "queueId", "0", "timestamp", "0")));
         cluster.pass(Duration.ofMillis(500));
-        assertThat(questions).noneMatch(client::isAnswered);
+        assertThat(queries).noneMatch(client::isAnswered);
         assertThat(client.isClosed).isFalse();
 
         cluster.network.healAll();
 
-        assertThat(questions).allMatch(number -> client.await(number).code() == ResponseCode.SUCCESS);
+        assertThat(queries).allMatch(number -> client.await(number).code() == ResponseCode.SUCCESS);
     }
 
     @Test
@@ -262,14 +262,14 @@ class WaitingForLeaderTest {
         cluster.until(() -> client.isAnswered(before));
         cluster.node(0).broker().transfer(TestCluster.GROUP, new NodeId("n1"), _ -> {});
         cluster.pass(Duration.ofMillis(50));
-        long end = cluster.node(0).group().replication().end();
+        long end = cluster.node(0).shard().replication().end();
         int number = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
         int elsewhere = client(1).sendMessage("T", 0, "waits too", MessageProperties.NONE);
         cluster.pass(TransferringReplication.TRY.minusMillis(150));
 
         assertThat(elsewhere).isPositive();
         assertThat(client.isAnswered(number)).isFalse();
-        assertThat(cluster.node(0).group().replication().end()).isEqualTo(end);
+        assertThat(cluster.node(0).shard().replication().end()).isEqualTo(end);
 
         assertThat(client.await(number).code()).isZero();
         cluster.until(() -> stored(0) == 4);
@@ -311,7 +311,7 @@ class WaitingForLeaderTest {
     void what_came_back_waits_until_its_node_knows_who_leads() {
         cluster.network.cutOneWay(new NodeId("n2"), new NodeId("n1"));
         promote(2);
-        cluster.until(() -> cluster.node(0).group().replication().leader().equals(Optional.of(new NodeId("n2"))));
+        cluster.until(() -> cluster.node(0).shard().replication().leader().equals(Optional.of(new NodeId("n2"))));
         var client = client(1);
         int number = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
         cluster.pass(Duration.ofMillis(200));

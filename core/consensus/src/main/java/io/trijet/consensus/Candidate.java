@@ -70,7 +70,7 @@ final class Candidate implements RoleState {
     }
 
     /// The member voted for another candidate. The election may be split, so a long wait makes no sense.
-    void onRefusedVote() {
+    void onRejectedVote() {
         deadlineNanos = Math.min(deadlineNanos, member.after(member.timeouts().retry()));
     }
 

@@ -31,8 +31,8 @@ public final class Consensus {
             throw new IllegalArgumentException(
                     "member number must be 0 to " + (VotingConfiguration.MAX_NUMBERS - 1) + ", was " + self);
         if (last.term() > hardState.term())
-            throw new IllegalArgumentException(
-                    "the saved hard state has term " + hardState.term() + ", but the log has records of term " + last.term() + ": the hard state was lost or is stale");
+            throw new IllegalArgumentException("the saved hard state has term " + hardState.term()
+                    + ", but the log has records of term " + last.term() + ": the hard state was lost or is stale");
         var place = new RaftMember.Place(config, self, isPreferred);
         this.member = new RaftMember(place, configuration, hardState, last, committed, randomness, nowNanos);
         this.voteHandler = new VoteHandler(member);
@@ -55,9 +55,9 @@ public final class Consensus {
             case Event.Opened(long end) -> onOpened(end);
             case Event.Persisted(long position) -> onPersisted(position);
             case Event.Lost(int other) -> onLost(other);
-            case Event.HeardLeader(int from, long term) -> onHeardLeader(from, term);
-            case Event.HeardTerm(int from, long term) -> voteHandler.learn(from, term);
-            case Event.Acknowledged told -> onAcknowledged(told);
+            case Event.LeaderSeen(int from, long term) -> onLeaderSeen(from, term);
+            case Event.TermSeen(int from, long term) -> voteHandler.learn(from, term);
+            case Event.Acknowledged reported -> onAcknowledged(reported);
             case Event.Received(int from, boolean counts, var message) -> voteHandler.onMessage(from, counts, message);
             case Event.Zones(var zones) -> onZones(zones);
             case Event.Recovered(var generation) -> member.enter(generation);
@@ -101,7 +101,7 @@ public final class Consensus {
         }
     }
 
-    private void onHeardLeader(int from, long term) {
+    private void onLeaderSeen(int from, long term) {
         if (term > member.term()) {
             var hardState = new HardState(term, OptionalInt.empty());
             member.enter(hardState, OptionalInt.of(from), "member " + from + " leads");
@@ -110,16 +110,16 @@ public final class Consensus {
             // the newer term.
             member.send(from, new RaftMessage.Vote(member.term(), false));
         } else {
-            onHeardLeaderOfTerm(from);
+            onLeaderOfTermSeen(from);
         }
     }
 
-    private void onHeardLeaderOfTerm(int from) {
+    private void onLeaderOfTermSeen(int from) {
         var known = member.leaderOfTerm();
         if (known.isPresent() && known.getAsInt() != from) {
             member.fail("members " + known.getAsInt() + " and " + from + " are both leaders of term " + member.term());
         } else if (member.roleState() instanceof Follower follower && follower.follows(from)) {
-            follower.onHeard();
+            follower.onContact();
         } else {
             if (known.isPresent()) member.timeouts().heard(member.nowNanos());
             long deadlineNanos = member.after(member.timeouts().election());
@@ -127,10 +127,10 @@ public final class Consensus {
         }
     }
 
-    private void onAcknowledged(Event.Acknowledged told) {
-        if (told.term() > member.term()) voteHandler.learn(told.from(), told.term());
-        else if (told.term() == member.term() && member.roleState() instanceof Leader leader)
-            leader.onAcknowledged(told);
+    private void onAcknowledged(Event.Acknowledged reported) {
+        if (reported.term() > member.term()) voteHandler.learn(reported.from(), reported.term());
+        else if (reported.term() == member.term() && member.roleState() instanceof Leader leader)
+            leader.onAcknowledged(reported);
     }
 
     private void onTransfer(int to) {
@@ -140,7 +140,7 @@ public final class Consensus {
 
     private void onRead(long token) {
         if (member.roleState() instanceof Leader leader) leader.onRead(token);
-        else member.emit(new Effect.ReadRefused(token));
+        else member.emit(new Effect.ReadRejected(token));
     }
 
     private void onCommittedTo(long position) {
@@ -164,12 +164,14 @@ public final class Consensus {
     /// the leader from which it has received a message. Timeouts may have grown, and a non-voter has none, so
     /// `leader` can be long stale.
     public OptionalInt workingLeader() {
-        long heardNanos = switch (member.roleState()) {
-            case Follower follower -> follower.heardNanos();
+        long lastContactNanos = switch (member.roleState()) {
+            case Follower follower -> follower.lastContactNanos();
             case Candidate _ -> Long.MIN_VALUE;
             case Leader leader -> leader.answeredNanos();
         };
-        return heardNanos > member.nowNanos() - member.config().maxElectionNanos() ? leader() : OptionalInt.empty();
+        return lastContactNanos > member.nowNanos() - member.config().maxElectionNanos()
+                ? leader()
+                : OptionalInt.empty();
     }
 
     /// True if no leadership has ended early lately and no member was silent for long.

@@ -30,13 +30,19 @@ public record ConsensusConfig(
 
     public ConsensusConfig {
         if (election.maxNanos() < election.minNanos() / 2 * 3)
-            throw new IllegalArgumentException("the maximum election timeout must be at least 1.5 times the minimum of " + election.minNanos() + " ns, was " + election.maxNanos() + " ns");
+            throw new IllegalArgumentException("the maximum election timeout must be at least 1.5 times the minimum of "
+                    + election.minNanos() + " ns, was " + election.maxNanos() + " ns");
         if (retry.maxNanos() > election.minNanos())
-            throw new IllegalArgumentException("the maximum retry backoff must not exceed the minimum election timeout of " + election.minNanos() + " ns, was " + retry.maxNanos() + " ns");
+            throw new IllegalArgumentException(
+                    "the maximum retry backoff must not exceed the minimum election timeout of " + election.minNanos()
+                            + " ns, was " + retry.maxNanos() + " ns");
         if (first.maxNanos() > election.minNanos())
-            throw new IllegalArgumentException("the maximum first election timeout must not exceed the minimum election timeout of " + election.minNanos() + " ns, was " + first.maxNanos() + " ns");
+            throw new IllegalArgumentException(
+                    "the maximum first election timeout must not exceed the minimum election timeout of "
+                            + election.minNanos() + " ns, was " + first.maxNanos() + " ns");
         if (lostLeaderNanos < 0 || lostLeaderNanos > election.minNanos())
-            throw new IllegalArgumentException("lostLeaderNanos must be between 0 and the minimum election timeout of " + election.minNanos() + " ns, was " + lostLeaderNanos);
+            throw new IllegalArgumentException("lostLeaderNanos must be between 0 and the minimum election timeout of "
+                    + election.minNanos() + " ns, was " + lostLeaderNanos);
         if (transferNanos < 1)
             throw new IllegalArgumentException("transferNanos must be at least 1, was " + transferNanos);
         if (maxReads < 1) throw new IllegalArgumentException("maxReads must be at least 1, was " + maxReads);

@@ -18,7 +18,7 @@ public sealed interface Effect {
     record ReadConfirmed(long token) implements Effect {}
 
     /// This member is not the leader, or too many reads wait.
-    record ReadRefused(long token) implements Effect {}
+    record ReadRejected(long token) implements Effect {}
 
     /// A leadership transfer began: accept no appends, so that the new leader can catch up.
     record Fence() implements Effect {}

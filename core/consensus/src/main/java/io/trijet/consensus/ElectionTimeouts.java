@@ -20,7 +20,7 @@ final class ElectionTimeouts {
     /// Terms in a row that ended without a known leader. The term of the start does not count.
     private int unledTerms = -1;
     private long ledSinceNanos;
-    private long heardNanos;
+    private long lastContactNanos;
     private boolean isExcused;
     private boolean hasOverslept;
     private long restlessUntilNanos = Long.MIN_VALUE;
@@ -39,7 +39,7 @@ final class ElectionTimeouts {
     }
 
     /// Shortest election timeout at present: shorter silence has no consequence.
-    long leastNanos() {
+    long minNanos() {
         return scale.of(config.minElectionNanos());
     }
 
@@ -61,7 +61,7 @@ final class ElectionTimeouts {
     /// A leader of the current term is known from now on.
     void leads(long nowNanos) {
         ledSinceNanos = nowNanos;
-        heardNanos = nowNanos;
+        lastContactNanos = nowNanos;
         isExcused = false;
         hasOverslept = false;
         unledTerms = 0;
@@ -96,8 +96,8 @@ final class ElectionTimeouts {
 
     /// The leader sent something.
     void heard(long nowNanos) {
-        long silentNanos = nowNanos - heardNanos;
-        heardNanos = nowNanos;
+        long silentNanos = nowNanos - lastContactNanos;
+        lastContactNanos = nowNanos;
         hasOverslept = false;
         silenceEnded(silentNanos, nowNanos);
     }

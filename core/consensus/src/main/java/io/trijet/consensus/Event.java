@@ -32,10 +32,10 @@ public sealed interface Event {
     record Lost(int member) implements Event {}
 
     /// The member sent a message that only the leader of `term` sends (append, align, snapshot, heartbeat).
-    record HeardLeader(int from, long term) implements Event {}
+    record LeaderSeen(int from, long term) implements Event {}
 
     /// The member sent any other message with a term.
-    record HeardTerm(int from, long term) implements Event {}
+    record TermSeen(int from, long term) implements Event {}
 
     /// As leader: the member's log is durable up to `position` (0: not aligned yet). `counts`: it is a voter.
     /// `echoNanos` is this member's clock when it sent the message that is answered.
@@ -56,7 +56,7 @@ public sealed interface Event {
     /// Transfer the leadership to the member.
     record Transfer(int to) implements Event {}
 
-    /// Asks whether a read may be served here. Answered by `ReadConfirmed` or `ReadRefused` with the same
+    /// Asks whether a read may be served here. Answered by `ReadConfirmed` or `ReadRejected` with the same
     /// token.
     record Read(long token) implements Event {}
 

@@ -10,14 +10,14 @@ import java.util.OptionalInt;
 final class Follower implements RoleState {
     private final RaftMember member;
     private final OptionalInt leader;
-    private long heardNanos;
+    private long lastContactNanos;
     private boolean isLost;
     private long deadlineNanos;
 
     Follower(RaftMember member, OptionalInt leader, long deadlineNanos) {
         this.member = member;
         this.leader = leader;
-        this.heardNanos = member.nowNanos();
+        this.lastContactNanos = member.nowNanos();
         this.deadlineNanos = deadlineNanos;
     }
 
@@ -25,18 +25,18 @@ final class Follower implements RoleState {
         return leader;
     }
 
-    long heardNanos() {
-        return heardNanos;
+    long lastContactNanos() {
+        return lastContactNanos;
     }
 
     boolean follows(int other) {
         return leader.isPresent() && leader.getAsInt() == other;
     }
 
-    void onHeard() {
-        heardNanos = member.nowNanos();
+    void onContact() {
+        lastContactNanos = member.nowNanos();
         isLost = false;
-        member.timeouts().heard(heardNanos);
+        member.timeouts().heard(lastContactNanos);
         deadlineNanos = member.after(member.timeouts().election());
     }
 
@@ -63,7 +63,7 @@ final class Follower implements RoleState {
     private String whyNow() {
         if (leader.isEmpty()) return "no leader";
         if (isLost) return "lost the connection to the leader, member " + leader.getAsInt();
-        long silentMillis = (member.nowNanos() - heardNanos) / 1_000_000;
+        long silentMillis = (member.nowNanos() - lastContactNanos) / 1_000_000;
         return "no message from the leader, member " + leader.getAsInt() + ", for " + silentMillis + " ms";
     }
 
@@ -79,7 +79,8 @@ final class Follower implements RoleState {
 
     @Override
     public boolean isLed() {
-        boolean isFresh = member.nowNanos() - heardNanos < member.timeouts().leastNanos();
+        boolean isFresh =
+                member.nowNanos() - lastContactNanos < member.timeouts().minNanos();
         return leader.isPresent() && isFresh && !isLost;
     }
 

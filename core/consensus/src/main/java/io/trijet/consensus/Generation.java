@@ -31,7 +31,8 @@ public record Generation(List<Founding> foundings) {
     public record Founding(long firstTerm, long id, int founder, LogEnd fork) {
         public Founding {
             if (firstTerm <= fork.term() || firstTerm < TERMS)
-                throw new IllegalArgumentException("a generation cannot begin with term " + firstTerm + " after " + fork);
+                throw new IllegalArgumentException(
+                        "a generation cannot begin with term " + firstTerm + " after " + fork);
             if (founder < 0 || founder >= VotingConfiguration.MAX_NUMBERS)
                 throw new IllegalArgumentException("invalid member number: " + founder);
         }

@@ -46,14 +46,14 @@ final class Leader implements RoleState {
         commit();
     }
 
-    void onAcknowledged(Event.Acknowledged told) {
-        int from = told.from();
+    void onAcknowledged(Event.Acknowledged reported) {
+        int from = reported.from();
         member.timeouts().silenceEnded(member.nowNanos() - lastQuorumNanos(), member.nowNanos());
-        positions[from] = told.position();
+        positions[from] = reported.position();
         // A value from the wire must not lie in the future.
-        echoes[from] = Math.max(echoes[from], Math.min(told.echoNanos(), member.nowNanos()));
+        echoes[from] = Math.max(echoes[from], Math.min(reported.echoNanos(), member.nowNanos()));
         if (echoes[from] > sinceNanos) member.timeouts().awake();
-        counting = told.counts() ? counting.with(from) : counting.without(from);
+        counting = reported.counts() ? counting.with(from) : counting.without(from);
         commit();
         if (transfer.isPresent()) handOver(transfer.get());
     }
@@ -94,13 +94,13 @@ final class Leader implements RoleState {
 
     void onTransfer(int to) {
         if (transfer.isPresent()) return;
-        long heardNanos = echoes[to];
-        boolean isHeard = heardNanos != Long.MIN_VALUE
-                && heardNanos > member.nowNanos() - member.config().minElectionNanos();
-        if (to == member.self()) refuseTransfer("this member is already the leader");
+        long lastContactNanos = echoes[to];
+        boolean isHeard = lastContactNanos != Long.MIN_VALUE
+                && lastContactNanos > member.nowNanos() - member.config().minElectionNanos();
+        if (to == member.self()) rejectTransfer("this member is already the leader");
         else if (!counting.contains(to) || !member.configuration().contains(to))
-            refuseTransfer("member " + to + " does not count as a voter");
-        else if (!isHeard) refuseTransfer("member " + to + " has not responded recently");
+            rejectTransfer("member " + to + " does not count as a voter");
+        else if (!isHeard) rejectTransfer("member " + to + " has not responded recently");
         else {
             var begun = new LeadershipTransfer(
                     to, member.nowNanos() + member.config().transferNanos(), false);
@@ -110,13 +110,13 @@ final class Leader implements RoleState {
         }
     }
 
-    private void refuseTransfer(String why) {
+    private void rejectTransfer(String why) {
         member.emit(new Effect.Unfence(why));
     }
 
     private void handOver(LeadershipTransfer begun) {
         boolean hasAll = positions[begun.to()] == member.last().position();
-        if (begun.isTold() || !hasAll) return;
+        if (begun.isReported() || !hasAll) return;
         transfer = Optional.of(new LeadershipTransfer(begun.to(), begun.untilNanos(), true));
         member.emit(new Effect.Send(begun.to(), new RaftMessage.TakeOver(member.term())));
     }
@@ -139,7 +139,7 @@ final class Leader implements RoleState {
         } else if (transfer.isPresent() && now >= transfer.get().untilNanos()) {
             var over = transfer.get();
             giveUpTransfer(
-                    over.isTold()
+                    over.isReported()
                             ? "member " + over.to() + " did not take over leadership in time"
                             : "member " + over.to() + " did not catch up in time");
         }
@@ -147,7 +147,7 @@ final class Leader implements RoleState {
 
     /// The leadership has ended: no read may be confirmed by it any more.
     void end() {
-        reads.refuseAll();
+        reads.rejectAll();
     }
 
     private long lastQuorumNanos() {
@@ -161,7 +161,7 @@ final class Leader implements RoleState {
 
     private long quorumDeadlineNanos() {
         long last = lastQuorumNanos();
-        return last == Long.MAX_VALUE ? last : last + member.timeouts().leastNanos();
+        return last == Long.MAX_VALUE ? last : last + member.timeouts().minNanos();
     }
 
     @Override

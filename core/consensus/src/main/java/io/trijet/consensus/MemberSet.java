@@ -22,7 +22,8 @@ public final class MemberSet {
 
     public static MemberSet of(IntStream numbers) {
         int[] sorted = numbers.sorted().distinct().toArray();
-        if (sorted.length > 0 && sorted[0] < 0) throw new IllegalArgumentException("invalid member number: " + sorted[0]);
+        if (sorted.length > 0 && sorted[0] < 0)
+            throw new IllegalArgumentException("invalid member number: " + sorted[0]);
         return new MemberSet(sorted);
     }
 

@@ -47,10 +47,10 @@ final class Quorum {
         return second;
     }
 
-    private static int countOf(long[] values, MemberSet counting, MemberSet voters, long least) {
+    private static int countOf(long[] values, MemberSet counting, MemberSet voters, long min) {
         int count = 0;
         for (int i = 0; i < voters.size(); i++)
-            if (values[voters.at(i)] >= least && counting.contains(voters.at(i))) count++;
+            if (values[voters.at(i)] >= min && counting.contains(voters.at(i))) count++;
         return count;
     }
 }

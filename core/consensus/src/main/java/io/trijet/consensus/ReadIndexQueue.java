@@ -23,17 +23,17 @@ final class ReadIndexQueue {
 
     void add(long token) {
         if (waiting.size() < member.config().maxReads()) waiting.add(new Waiting(token, member.nowNanos()));
-        else member.emit(new Effect.ReadRefused(token));
+        else member.emit(new Effect.ReadRejected(token));
     }
 
-    /// A majority has answered something that was sent at `heardNanos` or later.
-    void confirmUpTo(long heardNanos) {
-        while (!waiting.isEmpty() && waiting.element().sinceNanos() <= heardNanos)
+    /// A majority has answered something that was sent at `lastContactNanos` or later.
+    void confirmUpTo(long lastContactNanos) {
+        while (!waiting.isEmpty() && waiting.element().sinceNanos() <= lastContactNanos)
             member.emit(new Effect.ReadConfirmed(waiting.remove().token()));
     }
 
-    void refuseAll() {
+    void rejectAll() {
         while (!waiting.isEmpty())
-            member.emit(new Effect.ReadRefused(waiting.remove().token()));
+            member.emit(new Effect.ReadRejected(waiting.remove().token()));
     }
 }

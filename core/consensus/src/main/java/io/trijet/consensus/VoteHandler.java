@@ -119,7 +119,7 @@ final class VoteHandler {
         } else if (vote.term() == member.term()
                 && member.roleState() instanceof Candidate candidate
                 && candidate.isReal()) {
-            if (!vote.granted()) candidate.onRefusedVote();
+            if (!vote.granted()) candidate.onRejectedVote();
             else if (counts && candidate.onYes(from)) member.lead();
         }
     }
@@ -128,7 +128,8 @@ final class VoteHandler {
         learn(from, takeOver.term());
         var leader = member.leaderOfTerm();
         boolean isFromLeader = takeOver.term() == member.term() && leader.isPresent() && leader.getAsInt() == from;
-        if (isFromLeader && member.isEligible() && !isBusy()) member.campaign(true, "leadership transfer from member " + from);
+        if (isFromLeader && member.isEligible() && !isBusy())
+            member.campaign(true, "leadership transfer from member " + from);
     }
 
     private boolean isBusy() {

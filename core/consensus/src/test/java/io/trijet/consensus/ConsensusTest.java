@@ -123,10 +123,10 @@ final class ConsensusTest {
         assertThat(leader.role()).isEqualTo(new RaftRole.Leader());
         for (int token = 0; token < CONFIG.maxReads(); token++)
             assertThat(leader.step(300 * MILLIS, new Event.Read(token))).isEmpty();
-        assertThat(leader.step(300 * MILLIS, new Event.Read(-1))).containsExactly(new Effect.ReadRefused(-1));
-        assertThat(leader.step(300 * MILLIS, new Event.HeardTerm(2, 2)))
+        assertThat(leader.step(300 * MILLIS, new Event.Read(-1))).containsExactly(new Effect.ReadRejected(-1));
+        assertThat(leader.step(300 * MILLIS, new Event.TermSeen(2, 2)))
                 .hasSize(2 + CONFIG.maxReads())
-                .endsWith(new Effect.ReadRefused(CONFIG.maxReads() - 1));
+                .endsWith(new Effect.ReadRejected(CONFIG.maxReads() - 1));
     }
 
     @Test
@@ -144,10 +144,10 @@ final class ConsensusTest {
     void what_was_cut_counts_no_longer_as_being_on_the_own_disk() {
         var member = member(0, 3, false);
         member.step(0, new Event.Eligible(true));
-        member.step(0, new Event.HeardLeader(1, 1));
+        member.step(0, new Event.LeaderSeen(1, 1));
         member.step(0, new Event.LogEndsAt(new LogEnd(1, 50)));
         member.step(0, new Event.Persisted(50));
-        member.step(0, new Event.HeardLeader(2, 2));
+        member.step(0, new Event.LeaderSeen(2, 2));
         member.step(0, new Event.LogEndsAt(new LogEnd(1, 30)));
         long now = member.deadlineNanos();
         member.step(now, new Event.DeadlinePassed());
@@ -165,7 +165,7 @@ final class ConsensusTest {
     void a_leader_that_asks_to_be_elected_again_is_not_waited_for() {
         var member = member(0, 3, false);
         member.step(0, new Event.Eligible(true));
-        member.step(0, new Event.HeardLeader(1, 1));
+        member.step(0, new Event.LeaderSeen(1, 1));
         var ask = new RaftMessage.AskPreVote(2, LogEnd.EMPTY, false);
         assertThat(member.step(MILLIS, new Event.Received(2, true, ask)))
                 .containsExactly(new Effect.Send(2, new RaftMessage.PreVote(1, false)));
@@ -187,7 +187,7 @@ final class ConsensusTest {
     void a_former_leader_still_knows_that_nobody_else_leads_its_term() {
         var leader = leaderOfTerm1();
         leader.step(200 * MILLIS, new Event.Eligible(false));
-        assertThat(leader.step(200 * MILLIS, new Event.HeardLeader(2, 1)))
+        assertThat(leader.step(200 * MILLIS, new Event.LeaderSeen(2, 1)))
                 .containsExactly(new Effect.Fail("members 0 and 2 both lead term 1"));
     }
 
@@ -204,10 +204,10 @@ final class ConsensusTest {
     void nothing_comes_from_a_member_that_failed() {
         var member = member(0, 3, false);
         member.step(0, new Event.Eligible(true));
-        member.step(0, new Event.HeardLeader(1, 1));
-        assertThat(member.step(0, new Event.HeardLeader(2, 1)))
+        member.step(0, new Event.LeaderSeen(1, 1));
+        assertThat(member.step(0, new Event.LeaderSeen(2, 1)))
                 .containsExactly(new Effect.Fail("members 1 and 2 both lead term 1"));
         assertThat(member.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
-        assertThat(member.step(9, new Event.HeardLeader(1, 7))).isEmpty();
+        assertThat(member.step(9, new Event.LeaderSeen(1, 7))).isEmpty();
     }
 }

@@ -20,7 +20,7 @@ final class ExplorerTest {
     private static final int STATES = Integer.getInteger("explorer.states", 8_000);
 
     /// Initial situation of an exploration.
-    enum Beginning {
+    enum InitialState {
         NOTHING,
         ONE_LEADER,
         A_LEADER_BEHIND_ANOTHERS_BACK,
@@ -64,7 +64,7 @@ final class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothing_that_happens_letter_by_letter_breaks_a_promise(Beginning beginning) {
+    void nothing_that_happens_letter_by_letter_breaks_a_promise(InitialState beginning) {
         explore(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, false), STATES);
         assertThat(transitions).isGreaterThan(STATES);
     }
@@ -72,7 +72,7 @@ final class ExplorerTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void nothing_that_happens_round_by_round_breaks_a_promise(Beginning beginning) {
+    void nothing_that_happens_round_by_round_breaks_a_promise(InitialState beginning) {
         explore(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, true), 2 * STATES);
         assertThat(committedMost).as("records committed in the explored states").isPositive();
     }

@@ -25,13 +25,13 @@ final class Invariants {
     void before(ModelMember member, Effect effect) {
         switch (effect) {
             case Effect.SaveHardState(var newer) -> checkHardState(member, newer);
-            case Effect.Send(int to, var message) -> checkTold(member, to, message);
+            case Effect.Send(int to, var message) -> checkReported(member, to, message);
             case Effect.ChangeRole change -> {
                 if (change.role() instanceof RaftRole.Leader) checkLeader(member, change.term());
             }
             case Effect.Commit(long position) -> checkCommit(member, (int) position);
             case Effect.Fail(var why) -> fail("n" + member.number + " failed: " + why);
-            case Effect.ReadConfirmed _, Effect.ReadRefused _, Effect.Fence _, Effect.Unfence _ -> {}
+            case Effect.ReadConfirmed _, Effect.ReadRejected _, Effect.Fence _, Effect.Unfence _ -> {}
         }
     }
 
@@ -42,7 +42,7 @@ final class Invariants {
             fail("C8: n" + member.number + " replaced " + older + " by " + newer);
     }
 
-    private static void checkTold(ModelMember member, int to, RaftMessage message) {
+    private static void checkReported(ModelMember member, int to, RaftMessage message) {
         var hardState = member.hardState;
         boolean isSaved = switch (message) {
             case RaftMessage.Vote(long term, boolean granted) ->

@@ -116,7 +116,7 @@ final class ModelMember {
                     if (change.role() instanceof RaftRole.Leader) open(change.term());
                 }
                 case Effect.Commit(long position) -> safeMark = position;
-                case Effect.ReadConfirmed _, Effect.ReadRefused _, Effect.Fence _, Effect.Unfence _ -> {}
+                case Effect.ReadConfirmed _, Effect.ReadRejected _, Effect.Fence _, Effect.Unfence _ -> {}
                 case Effect.Fail _ -> isUp = false;
             }
         }
@@ -189,7 +189,7 @@ final class ModelMember {
     void receive(SentMessage letter, boolean counts) {
         if (!isUp) return;
         switch (letter) {
-            case SentMessage.Election told -> step(new Event.Received(told.from(), counts, told.message()));
+            case SentMessage.Election reported -> step(new Event.Received(reported.from(), counts, reported.message()));
             case SentMessage.Append append -> accept(append);
             case SentMessage.Ack ack ->
                 step(new Event.Acknowledged(ack.from(), ack.term(), ack.position(), counts, ack.echoNanos()));
@@ -197,7 +197,7 @@ final class ModelMember {
     }
 
     private void accept(SentMessage.Append append) {
-        step(new Event.HeardLeader(append.from(), append.term()));
+        step(new Event.LeaderSeen(append.from(), append.term()));
         if (!isUp || append.term() != core().term()) return;
         int theirEnd = append.records().size();
         int common = (int) history(log).commonWith(history(append.records())).orElseThrow();

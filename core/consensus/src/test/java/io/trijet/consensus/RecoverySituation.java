@@ -42,7 +42,7 @@ final class RecoverySituation {
         record Keep(int member, int rival) implements Action {}
 
         /// A member hears another's newer generation.
-        record Join(int member, int teller) implements Action {}
+        record Join(int member, int reporter) implements Action {}
     }
 
     private final Bounds bounds;
@@ -160,7 +160,7 @@ final class RecoverySituation {
                 met.add("rivals");
                 found(shard.get(member), List.of(shard.get(rival).generation));
             }
-            case Action.Join(int member, int teller) -> join(shard.get(member), shard.get(teller).generation);
+            case Action.Join(int member, int reporter) -> join(shard.get(member), shard.get(reporter).generation);
         }
     }
 
@@ -222,13 +222,13 @@ final class RecoverySituation {
                 .forEach(voter -> candidate.step(
                         new Event.Received(voter.number, !voter.isStranger, new RaftMessage.PreVote(term, true))));
         for (var letter : take(candidate)) {
-            boolean isAsk =
-                    letter instanceof SentMessage.Election told && told.message() instanceof RaftMessage.AskVote;
+            boolean isAsk = letter instanceof SentMessage.Election reported
+                    && reported.message() instanceof RaftMessage.AskVote;
             if (!isAsk || (voters >> letter.to() & 1) == 0) continue;
             var voter = shard.get(letter.to());
             // It has stopped believing in any leader.
             voter.nowNanos += TimeoutScale.LONGEST_NANOS;
-            if (voter.leads()) voter.step(new Event.HeardTerm(candidate.number, term));
+            if (voter.leads()) voter.step(new Event.TermSeen(candidate.number, term));
             exchange(candidate, voter, letter);
         }
     }

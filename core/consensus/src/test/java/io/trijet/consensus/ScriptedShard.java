@@ -55,21 +55,21 @@ final class ScriptedShard {
             case "restart" -> startOne(member(words, 1));
             case "wipe" -> member(words, 1).wipe();
             case "state" -> shard.forEach(this::describe);
-            default -> tell(words);
+            default -> report(words);
         }
         collect();
         invariants.checkLogs();
     }
 
     /// Commands that are one event of the core.
-    private void tell(List<String> words) {
+    private void report(List<String> words) {
         var event = switch (words.getFirst()) {
             case "lost" -> new Event.Lost(number(words, 2));
             case "read" -> new Event.Read(number(words, 2));
             case "transfer" -> new Event.Transfer(number(words, 2));
             case "eligible" -> new Event.Eligible(Boolean.parseBoolean(words.get(2)));
-            case "hears-leader" -> new Event.HeardLeader(number(words, 2), number(words, 3));
-            case "hears-term" -> new Event.HeardTerm(number(words, 2), number(words, 3));
+            case "hears-leader" -> new Event.LeaderSeen(number(words, 2), number(words, 3));
+            case "hears-term" -> new Event.TermSeen(number(words, 2), number(words, 3));
             case "acknowledged" ->
                 new Event.Acknowledged(number(words, 2), number(words, 3), number(words, 4), true, echoNanos(words));
             case "log-ends" -> new Event.LogEndsAt(new LogEnd(number(words, 2), number(words, 3)));
@@ -244,7 +244,7 @@ final class ScriptedShard {
                 "is " + text(role) + " term=" + term + " (" + why + ")";
             case Effect.Commit(long position) -> "commits " + position;
             case Effect.ReadConfirmed(long token) -> "confirms read " + token;
-            case Effect.ReadRefused(long token) -> "refuses read " + token;
+            case Effect.ReadRejected(long token) -> "refuses read " + token;
             case Effect.Fence _ -> "fences";
             case Effect.Unfence(var why) -> "unfences: " + why;
             case Effect.Fail(var why) -> "fails: " + why;
@@ -266,7 +266,7 @@ final class ScriptedShard {
             case SentMessage.Append append ->
                 "append term=" + append.term() + " end=" + append.records().size() + " safe=" + append.safe();
             case SentMessage.Ack ack -> "acknowledges term=" + ack.term() + " position=" + ack.position();
-            case SentMessage.Election told -> text(told.message());
+            case SentMessage.Election reported -> text(reported.message());
         };
     }
 

@@ -17,9 +17,15 @@ final class Situation {
     /// their votes return at once, and so does an append; only acknowledgements may be late.
     /// That is less than can happen message by message, but it can be explored to its end.
     ///
-    /// Members 0 to `voters` - 1 vote first; leaders may begin a change to each of `wishes`.
+    /// Members 0 to `voters` - 1 vote first; leaders may begin a change to each of `changeCount`.
     record Bounds(
-            int members, int voters, List<Integer> wishes, int terms, int records, int crashes, boolean isInRounds) {
+            int members,
+            int voters,
+            List<Integer> changeCount,
+            int terms,
+            int records,
+            int crashes,
+            boolean isInRounds) {
         static Bounds ofThree(int terms, int records, int crashes, boolean isInRounds) {
             return new Bounds(3, 3, List.of(), terms, records, crashes, isInRounds);
         }
@@ -111,9 +117,9 @@ final class Situation {
         if (!bounds.isInRounds() && timesOut(leader)) actions.add(new Action.StepDown(leader.number));
         if (leader.log.size() < bounds.records()) {
             actions.add(new Action.Append(leader.number));
-            for (int wish : bounds.wishes())
-                if (leader.core().towards(MemberSet.ofBits(wish)).isPresent())
-                    actions.add(new Action.Change(leader.number, wish));
+            for (int change : bounds.changeCount())
+                if (leader.core().towards(MemberSet.ofBits(change)).isPresent())
+                    actions.add(new Action.Change(leader.number, change));
         }
         if (leader.persisted < leader.log.size()) actions.add(new Action.Flush(leader.number));
         int end = leader.log.size();
@@ -190,7 +196,8 @@ final class Situation {
 
     private void deliver(SentMessage letter) {
         var to = shard.get(letter.to());
-        boolean isAsk = letter instanceof SentMessage.Election told && told.message() instanceof RaftMessage.AskVote;
+        boolean isAsk =
+                letter instanceof SentMessage.Election reported && reported.message() instanceof RaftMessage.AskVote;
         if (isAsk && to.leads() && timesOut(to) && bounds.isInRounds()) stepDown(to);
         if (isAsk && !to.leads()) letTimePass(to);
         // What a follower copies is on its disk at once: not having received it yet explores the other case.
@@ -208,8 +215,8 @@ final class Situation {
     private static boolean matters(SentMessage letter) {
         return switch (letter) {
             case SentMessage.Append _, SentMessage.Ack _ -> true;
-            case SentMessage.Election told ->
-                switch (told.message()) {
+            case SentMessage.Election reported ->
+                switch (reported.message()) {
                     case RaftMessage.AskVote _ -> true;
                     case RaftMessage.Vote vote -> vote.granted();
                     case RaftMessage.AskPreVote _, RaftMessage.PreVote _, RaftMessage.TakeOver _ -> false;

@@ -34,7 +34,7 @@ final class VoteHandlerTest {
         return member.step(nowNanos, event);
     }
 
-    private List<Effect> hear(int from, RaftMessage message) {
+    private List<Effect> receive(int from, RaftMessage message) {
         return step(new Event.Received(from, true, message));
     }
 
@@ -49,7 +49,7 @@ final class VoteHandlerTest {
 
     private void campaign() {
         timeOut();
-        hear(1, new PreVote(member.term() + 1, true));
+        receive(1, new PreVote(member.term() + 1, true));
         assertThat(member.role()).isEqualTo(new RaftRole.Candidate());
     }
 
@@ -62,7 +62,7 @@ final class VoteHandlerTest {
         mayVote();
         timeOut();
         assertThat(hearStranger(new PreVote(1, true))).isEmpty();
-        hear(1, new PreVote(1, true));
+        receive(1, new PreVote(1, true));
         assertThat(hearStranger(new Vote(1, true))).isEmpty();
         assertThat(member.role()).isEqualTo(new RaftRole.Candidate());
     }
@@ -77,11 +77,11 @@ final class VoteHandlerTest {
 
     @Test
     void a_member_that_may_not_vote_gives_neither_promise_nor_vote_and_takes_nothing_over() {
-        assertThat(hear(1, new AskPreVote(1, LogEnd.EMPTY, false)))
+        assertThat(receive(1, new AskPreVote(1, LogEnd.EMPTY, false)))
                 .containsExactly(new Effect.Send(1, new PreVote(0, false)));
-        assertThat(hear(1, new AskVote(1, LogEnd.EMPTY, false))).endsWith(new Effect.Send(1, new Vote(1, false)));
-        step(new Event.HeardLeader(1, 1));
-        assertThat(hear(1, new TakeOver(1))).isEmpty();
+        assertThat(receive(1, new AskVote(1, LogEnd.EMPTY, false))).endsWith(new Effect.Send(1, new Vote(1, false)));
+        step(new Event.LeaderSeen(1, 1));
+        assertThat(receive(1, new TakeOver(1))).isEmpty();
         assertThat(member.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
@@ -91,7 +91,7 @@ final class VoteHandlerTest {
         campaign();
         campaign();
         assertThat(member.term()).isEqualTo(2);
-        assertThat(hear(2, new Vote(1, true))).isEmpty();
+        assertThat(receive(2, new Vote(1, true))).isEmpty();
         assertThat(member.role()).isEqualTo(new RaftRole.Candidate());
     }
 
@@ -100,7 +100,7 @@ final class VoteHandlerTest {
         mayVote();
         campaign();
         timeOut();
-        assertThat(hear(2, new PreVote(1, true))).isEmpty();
+        assertThat(receive(2, new PreVote(1, true))).isEmpty();
         assertThat(member.role()).isEqualTo(new RaftRole.PreCandidate());
     }
 
@@ -131,36 +131,37 @@ final class VoteHandlerTest {
     @Test
     void only_the_leader_of_the_term_hands_over() {
         mayVote();
-        step(new Event.HeardLeader(1, 1));
-        assertThat(hear(2, new TakeOver(1))).isEmpty();
-        step(new Event.HeardLeader(2, 2));
-        assertThat(hear(1, new TakeOver(1))).isEmpty();
-        assertThat(hear(2, new TakeOver(2))).contains(new Effect.Send(1, new AskVote(3, LogEnd.EMPTY, true)));
+        step(new Event.LeaderSeen(1, 1));
+        assertThat(receive(2, new TakeOver(1))).isEmpty();
+        step(new Event.LeaderSeen(2, 2));
+        assertThat(receive(1, new TakeOver(1))).isEmpty();
+        assertThat(receive(2, new TakeOver(2))).contains(new Effect.Send(1, new AskVote(3, LogEnd.EMPTY, true)));
     }
 
     @Test
     void whoever_hears_its_leader_does_not_even_learn_the_term_of_one_that_asks_for_votes() {
         mayVote();
-        step(new Event.HeardLeader(1, 1));
+        step(new Event.LeaderSeen(1, 1));
         nowNanos = 599 * MILLIS;
-        assertThat(hear(2, new AskVote(9, new LogEnd(8, 99), false))).isEmpty();
+        assertThat(receive(2, new AskVote(9, new LogEnd(8, 99), false))).isEmpty();
         assertThat(member.term()).isEqualTo(1);
         nowNanos = 600 * MILLIS;
-        assertThat(hear(2, new AskVote(9, new LogEnd(8, 99), false))).endsWith(new Effect.Send(2, new Vote(9, true)));
+        assertThat(receive(2, new AskVote(9, new LogEnd(8, 99), false)))
+                .endsWith(new Effect.Send(2, new Vote(9, true)));
     }
 
     @Test
     void a_promise_a_vote_and_a_leader_push_the_own_candidacy_back_and_a_higher_term_does_not() {
         mayVote();
         nowNanos = 590 * MILLIS;
-        step(new Event.HeardTerm(1, 1));
+        step(new Event.TermSeen(1, 1));
         assertThat(member.deadlineNanos()).isEqualTo(600 * MILLIS);
-        hear(1, new AskVote(2, LogEnd.EMPTY, false));
+        receive(1, new AskVote(2, LogEnd.EMPTY, false));
         assertThat(member.deadlineNanos()).isEqualTo(1190 * MILLIS);
         nowNanos = 1100 * MILLIS;
-        hear(1, new AskPreVote(3, LogEnd.EMPTY, false));
+        receive(1, new AskPreVote(3, LogEnd.EMPTY, false));
         assertThat(member.deadlineNanos()).isEqualTo(1250 * MILLIS);
-        step(new Event.HeardLeader(1, 2));
+        step(new Event.LeaderSeen(1, 2));
         assertThat(member.deadlineNanos()).isEqualTo(1700 * MILLIS);
         step(new Event.Lost(2));
         assertThat(member.deadlineNanos()).isEqualTo(1700 * MILLIS);

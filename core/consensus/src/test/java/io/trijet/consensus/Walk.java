@@ -26,14 +26,14 @@ final class Walk {
     }
 
     /// Counts of what a walk did, to see that it tried what it should.
-    record Deeds(int elections, int committed, int transfers, int confirmed, int refused, int changes) {
+    record Deeds(int elections, int committed, int transfers, int confirmed, int rejected, int changes) {
         Deeds plus(Deeds other) {
             return new Deeds(
                     elections + other.elections,
                     committed + other.committed,
                     transfers + other.transfers,
                     confirmed + other.confirmed,
-                    refused + other.refused,
+                    rejected + other.rejected,
                     changes + other.changes);
         }
     }
@@ -98,14 +98,14 @@ final class Walk {
                     fail("C11: n" + member.number + " reads at " + member.core().committed() + ", but " + known
                             + " were committed before");
             }
-            case Effect.ReadRefused _ -> count(0, 0, 0, 1);
+            case Effect.ReadRejected _ -> count(0, 0, 0, 1);
             case Effect.Fence _ -> count(0, 1, 0, 0);
             case Effect.Send _, Effect.SaveHardState _, Effect.Commit _, Effect.Unfence _, Effect.Fail _ -> {}
         }
     }
 
-    private void count(int elections, int transfers, int confirmed, int refused) {
-        deeds = deeds.plus(new Deeds(elections, 0, transfers, confirmed, refused, 0));
+    private void count(int elections, int transfers, int confirmed, int rejected) {
+        deeds = deeds.plus(new Deeds(elections, 0, transfers, confirmed, rejected, 0));
     }
 
     /// What the group is there for.
@@ -221,8 +221,8 @@ final class Walk {
 
     private long delayNanos() {
         if (!isWild) return MILLIS;
-        long most = chance.nextInt(20) == 0 ? 2000 : 10;
-        return chance.nextLong(most * MILLIS);
+        long max = chance.nextInt(20) == 0 ? 2000 : 10;
+        return chance.nextLong(max * MILLIS);
     }
 
     private void arrive() {

@@ -29,7 +29,7 @@ final class WalkTest {
         var deeds = walk(members, voters, SEEDS);
         assertThat(deeds.transfers()).isPositive();
         assertThat(deeds.confirmed()).isPositive();
-        assertThat(deeds.refused()).isPositive();
+        assertThat(deeds.rejected()).isPositive();
         if (voters < members) assertThat(deeds.changes()).isGreaterThan(5 * SEEDS);
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /// The files of one directory.
 ///
 /// A name is a plain file name without separators. Data that was not fsynced may be lost or corrupted by a power
-/// failure. That includes file names: they are durable only after `forceNames` (POSIX: fsync of the directory).
+/// failure. That includes file names: they are durable only after `fsyncNames` (POSIX: fsync of the directory).
 public interface Disk {
     /// Creates a new file of `size` zero bytes. Fails if the name exists. Neither size nor name is durable
     /// yet.
@@ -31,17 +31,17 @@ public interface Disk {
     /// The whole content of a small file.
     MemorySegment read(String name) throws IOException;
 
-    /// Renames a file and replaces any file of the new name. Durable after `forceNames`.
+    /// Renames a file and replaces any file of the new name. Durable after `fsyncNames`.
     void rename(String from, String to) throws IOException;
 
-    /// Deletes a file if it exists. Durable after `forceNames`.
+    /// Deletes a file if it exists. Durable after `fsyncNames`.
     void delete(String name) throws IOException;
 
     /// Returns when every earlier creation, rename and deletion survives a power cut.
-    void forceNames() throws IOException;
+    void fsyncNames() throws IOException;
 
-    /// Asynchronous form of `forceNames()`: `forced` runs on `lane`.
-    void forceNames(Lane lane, Forced forced);
+    /// Asynchronous form of `fsyncNames()`: `fsynced` runs on `lane`.
+    void fsyncNames(Lane lane, Fsynced fsynced);
 
     boolean hasDirectory(String name);
 
@@ -74,10 +74,10 @@ public interface Disk {
 
         /// Returns when everything written before the call is durable (fsync). After a failure the file's
         /// content is unknown: never retry the fsync and trust the result.
-        void force() throws IOException;
+        void fsync() throws IOException;
 
-        /// Asynchronous form of `force()`: `forced` runs on `lane`. Calls complete in order.
-        void force(Lane lane, Forced forced);
+        /// Asynchronous form of `fsync()`: `fsynced` runs on `lane`. Calls complete in order.
+        void fsync(Lane lane, Fsynced fsynced);
 
         void truncate(long size) throws IOException;
 
@@ -94,7 +94,7 @@ public interface Disk {
     }
 
     /// Callback for the completion of an fsync.
-    interface Forced {
+    interface Fsynced {
         void done();
 
         /// The bytes may be on the disk, partly or not at all.
@@ -106,8 +106,8 @@ public interface Disk {
         }
 
         /// Runs `next` after the fsync. `failed` receives the exception of the fsync or of `next`.
-        static Forced then(Next next, Consumer<IOException> failed) {
-            return new Forced() {
+        static Fsynced then(Next next, Consumer<IOException> failed) {
+            return new Fsynced() {
                 @Override
                 public void done() {
                     try {

@@ -22,7 +22,7 @@ import java.util.zip.InflaterInputStream;
 /// and large messages is not sent one by one.
 record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int sysFlag) {
     /// Brokers take 4 MiB by default.
-    static final int MOST_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     private static final int COMPRESSION = MessageSysFlag.COMPRESSED | MessageSysFlag.COMPRESSION_MASK;
     /// Version 4 clients name no type.
@@ -43,7 +43,7 @@ record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int 
             var part = new BatchBody.Part(
                     original.flag(), plain.orElse(original.body()), CopyProperties.of(original, mark.apply(original)));
             bytes += BatchBody.size(List.of(part));
-            if (!parts.isEmpty() && (its != sysFlag || bytes > MOST_BYTES)) break;
+            if (!parts.isEmpty() && (its != sysFlag || bytes > MAX_BYTES)) break;
             sysFlag = its;
             parts.add(part);
         }
@@ -57,8 +57,8 @@ record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int 
     /// Empty if it is no zlib after all, or would be larger than a batch.
     private static Optional<MemorySegment> unpacked(MemorySegment body) {
         try (var in = new InflaterInputStream(new ByteArrayInputStream(body.toArray(ValueLayout.JAVA_BYTE)))) {
-            var plain = in.readNBytes(MOST_BYTES + 1);
-            return plain.length == 0 || plain.length > MOST_BYTES
+            var plain = in.readNBytes(MAX_BYTES + 1);
+            return plain.length == 0 || plain.length > MAX_BYTES
                     ? Optional.empty()
                     : Optional.of(MemorySegment.ofArray(plain));
         } catch (IOException e) {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /// A cache of the offsets of this mirror's copies in a destination queue, so that they need not be read back. Any entry
 /// may be evicted.
 final class CopyIndex {
-    static final int MOST_RUNS = 1_000;
+    static final int MAX_RUNS = 1_000;
 
     /// The messages from `begin` up to `end` are copies of consecutive originals, the first of which has `mark`.
     record Run(long begin, long end, CopyMark mark) {
@@ -27,7 +27,7 @@ final class CopyIndex {
         var before = at(offset - 1).filter(run -> run.at(offset).equals(mark));
         var run = before.orElse(new Run(offset, offset, mark));
         runs.put(run.begin, new Run(run.begin, offset + 1, run.mark));
-        if (runs.size() > MOST_RUNS) runs.pollFirstEntry();
+        if (runs.size() > MAX_RUNS) runs.pollFirstEntry();
     }
 
     Optional<Run> at(long offset) {

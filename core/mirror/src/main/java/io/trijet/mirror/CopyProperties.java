@@ -15,7 +15,7 @@ final class CopyProperties {
     /// that were dropped.
     static final String LEFT_OUT = "MIRRORED_LEFT_OUT";
     /// Leaves room for what the destination adds.
-    static final int MOST_BYTES = MessageProperties.MAX_BYTES - 256;
+    static final int MAX_BYTES = MessageProperties.MAX_BYTES - 256;
 
     /// What brokers and clients note about the original: a delay, for example, is over (RocketMQ: `MessageConst`).
     private static final Set<String> OF_THE_ORIGINAL = Set.of("""
@@ -38,12 +38,12 @@ __CRC32# __LITE_TOPIC MIRRORED_FROM MIRRORED_TOPIC MIRRORED_SENT_AT MIRRORED_STO
         });
         var marks = mark.on(original);
         var all = encoded(kept).plus(marks);
-        if (all.encodedBytes() <= MOST_BYTES) return all;
+        if (all.encodedBytes() <= MAX_BYTES) return all;
         var bySize = new ArrayList<>(kept.keySet());
         bySize.sort(Comparator.comparingInt(
                 name -> name.length() + kept.getOrDefault(name, "").length()));
         int count = kept.size();
-        for (int over = all.encodedBytes() + LEFT_OUT.length() + 8 - MOST_BYTES; over > 0 && !kept.isEmpty(); ) {
+        for (int over = all.encodedBytes() + LEFT_OUT.length() + 8 - MAX_BYTES; over > 0 && !kept.isEmpty(); ) {
             var name = bySize.removeLast();
             over -= name.length() + String.valueOf(kept.remove(name)).length() + 2;
         }

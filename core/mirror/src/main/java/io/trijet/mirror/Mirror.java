@@ -25,8 +25,8 @@ public final class Mirror {
     /// `name` distinguishes mirrors. `topics` and `groups` are comma-separated names that may contain `*`. A
     /// `bytesPerSecond` of 0 means unlimited. Once per `interval` the mirror reports its status and copies the
     /// groups' offsets.
-    public record Wish(String name, String topics, String groups, long bytesPerSecond, Duration interval) {
-        public Wish {
+    public record Options(String name, String topics, String groups, long bytesPerSecond, Duration interval) {
+        public Options {
             if (!name.matches("[A-Za-z0-9_-]{1,64}"))
                 throw new IllegalArgumentException(
                         "a mirror name must consist of 1 to 64 letters, digits, - and _, was '" + name + "'");
@@ -48,7 +48,7 @@ public final class Mirror {
         void report(long askedNanos, List<QueueStatus> queues);
     }
 
-    private final Wish wish;
+    private final Options options;
     private final MirrorTimer timer;
     private final Listener listener;
     private final TopicPairing watch;
@@ -56,24 +56,25 @@ public final class Mirror {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final long startedMillis;
     /// Rounds that change something take turns.
-    private final Turns looking = new Turns(1);
-    private final Turns translating = new Turns(1);
+    private final ConcurrencyLimiter looking = new ConcurrencyLimiter(1);
+    private final ConcurrencyLimiter translating = new ConcurrencyLimiter(1);
 
-    public Mirror(Wish wish, MirrorSite source, MirrorSite destination, MirrorTimer timer, Listener listener) {
-        this.wish = wish;
+    public Mirror(Options options, MirrorSite source, MirrorSite destination, MirrorTimer timer, Listener listener) {
+        this.options = options;
         this.timer = timer;
         this.listener = listener;
         startedMillis = timer.wallMillis();
-        var group = Names.MIRROR_GROUP_PREFIX + wish.name;
+        var group = Names.MIRROR_GROUP_PREFIX + options.name;
         var parts = new MirrorParts(
-                wish.name,
+                options.name,
                 new SiteQueues(new SiteCalls(source), group, new SharedPages()),
                 new SiteQueues(new SiteCalls(destination), group + "-target", new SharedPages()),
                 timer,
                 listener::note);
-        var shared = new QueueCopier.Shared(parts, new Turns(QUEUES_AT_ONCE), new Throttle(wish.bytesPerSecond, timer));
-        watch = new TopicPairing(shared, NamePattern.of(wish.topics), copier -> supervise(copier.run()));
-        progress = new ProgressCopier(parts, NamePattern.of(wish.groups));
+        var shared = new QueueCopier.Shared(
+                parts, new ConcurrencyLimiter(QUEUES_AT_ONCE), new Throttle(options.bytesPerSecond, timer));
+        watch = new TopicPairing(shared, NamePattern.of(options.topics), copier -> supervise(copier.run()));
+        progress = new ProgressCopier(parts, NamePattern.of(options.groups));
     }
 
     /// Never succeeds. It fails with a `SiteException` if it cannot begin, and with any other exception that it meets.
@@ -102,8 +103,8 @@ public final class Mirror {
     private CompletableFuture<Void> begin() {
         var _ = end.whenComplete((_, _) -> copiers().forEach(QueueCopier::stop));
         return patiently(TRIES, this::look).thenRun(() -> {
-            if (watch.topics().isEmpty()) listener.note("no topic at the source matches yet: " + wish.topics);
-            long interval = wish.interval.toNanos();
+            if (watch.topics().isEmpty()) listener.note("no topic at the source matches yet: " + options.topics);
+            long interval = options.interval.toNanos();
             every(INTERVALS_BETWEEN_LOOKS * interval, this::look);
             every(interval, () -> copyProgress(false));
             every(interval, () -> Steps.all(copiers(), QueueCopier::commit).thenAccept(_ -> {}));

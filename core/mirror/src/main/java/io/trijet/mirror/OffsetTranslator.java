@@ -23,7 +23,11 @@ final class OffsetTranslator {
     private static final ConsumeStats.Progress NONE = new ConsumeStats.Progress(0, 0, 0, 0);
 
     /// What a round has found out. `waysBack` are the pairs of mirrors into the source, by their keys.
-    record Round(List<MirroredTopic> topics, SortedMap<String, QueuePairs> waysBack, Turns turns, boolean isLast) {}
+    record Round(
+            List<MirroredTopic> topics,
+            SortedMap<String, QueuePairs> waysBack,
+            ConcurrencyLimiter turns,
+            boolean isLast) {}
 
     /// Offsets at the source that were translated for these queues when all before them was copied.
     private record Done(Map<MessageQueue, Long> offsets, List<MessageQueue> targets) {}
@@ -35,7 +39,7 @@ final class OffsetTranslator {
     private final String group;
     private final Map<String, Done> translated = new HashMap<>();
     private final Map<Way, ConsumedCopies> consumedCopies = new HashMap<>();
-    private final Set<MessageQueue> told = new HashSet<>();
+    private final Set<MessageQueue> reported = new HashSet<>();
 
     OffsetTranslator(MirrorParts parts, String group) {
         this.parts = parts;
@@ -48,7 +52,7 @@ final class OffsetTranslator {
             var read = round.topics.stream()
                     .filter(topic -> !offsets(topic, here).isEmpty())
                     .toList();
-            if (round.isLast && !read.isEmpty()) tellRetries(here);
+            if (round.isLast && !read.isEmpty()) reportRetries(here);
             var moved = read.stream()
                     .filter(topic -> round.isLast
                             || !new Done(offsets(topic, here), topic.targets()).equals(translated.get(topic.name())))
@@ -58,7 +62,8 @@ final class OffsetTranslator {
                 // Consumers that are active at the destination take precedence.
                 if (isBusy && round.isLast)
                     parts.notes()
-                            .accept("warning: group " + group + " has consumers at the destination, so its offsets are not copied");
+                            .accept("warning: group " + group
+                                    + " has consumers at the destination, so its offsets are not copied");
                 return isBusy
                         ? Steps.done()
                         : known(config)
@@ -79,7 +84,7 @@ final class OffsetTranslator {
         return offsets;
     }
 
-    private void tellRetries(Map<MessageQueue, ConsumeStats.Progress> here) {
+    private void reportRetries(Map<MessageQueue, ConsumeStats.Progress> here) {
         long count = here.entrySet().stream()
                 .filter(queue -> Names.isRetryTopic(queue.getKey().topic()))
                 .mapToLong(queue -> Math.max(
@@ -87,7 +92,8 @@ final class OffsetTranslator {
                 .sum();
         if (count > 0)
             parts.notes()
-                    .accept("warning: " + count + " retry messages of group " + group + " are pending at the source and are not copied");
+                    .accept("warning: " + count + " retry messages of group " + group
+                            + " are pending at the source and are not copied");
     }
 
     private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> known(GroupConfig config) {
@@ -130,7 +136,7 @@ final class OffsetTranslator {
         return queues.extent(target)
                 .thenCompose(extent -> search.stop(Math.max(there.oldestOffset(), extent.begin()), extent.end()))
                 .thenCompose(stop -> queues.committed(group, target).thenCompose(committed -> {
-                    if (stop.isHeld()) tellHeld(target, stop.nextOffset());
+                    if (stop.isHeld()) reportHeld(target, stop.nextOffset());
                     if (stop.nextOffset() <= committed || stop.nextOffset() < there.pullOffset())
                         return completedFuture(false);
                     return queues.commit(group, target, stop.nextOffset())
@@ -139,7 +145,8 @@ final class OffsetTranslator {
                                 if (safe < stop.nextOffset())
                                     throw new SiteException(
                                             SiteException.Kind.BUSY,
-                                            "the offset commit for " + MirrorParts.text(target) + " did not take effect");
+                                            "the offset commit for " + MirrorParts.text(target)
+                                                    + " did not take effect");
                                 return true;
                             });
                 }));
@@ -147,11 +154,13 @@ final class OffsetTranslator {
 
     /// With mirrors in both directions most rounds stop at a message that is still in transit, so this is reported
     /// only once.
-    private void tellHeld(MessageQueue target, long offset) {
-        if (told.add(target))
+    private void reportHeld(MessageQueue target, long offset) {
+        if (reported.add(target))
             parts.notes()
                     .accept(
-                            "group " + group + " stays at offset " + offset + " of " + MirrorParts.text(target) + " at the destination: it has not consumed that message at either site." + " It will receive all later messages, including those it has already consumed at the source");
+                            "group " + group + " stays at offset " + offset + " of " + MirrorParts.text(target)
+                                    + " at the destination: it has not consumed that message at either site."
+                                    + " It will receive all later messages, including those it has already consumed at the source");
     }
 
     /// The source queues into which a mirror in the opposite direction may copy the target queue.

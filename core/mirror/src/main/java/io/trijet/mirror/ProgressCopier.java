@@ -17,8 +17,8 @@ final class ProgressCopier {
     private final MirrorParts parts;
     private final NamePattern wanted;
     private final Map<String, OffsetTranslator> groups = new HashMap<>();
-    private final Turns groupTurns = new Turns(GROUPS_AT_ONCE);
-    private final Turns queueTurns = new Turns(QUEUES_AT_ONCE);
+    private final ConcurrencyLimiter groupTurns = new ConcurrencyLimiter(GROUPS_AT_ONCE);
+    private final ConcurrencyLimiter queueTurns = new ConcurrencyLimiter(QUEUES_AT_ONCE);
 
     ProgressCopier(MirrorParts parts, NamePattern wanted) {
         this.parts = parts;

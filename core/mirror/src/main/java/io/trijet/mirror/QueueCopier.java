@@ -21,10 +21,10 @@ final class QueueCopier {
     /// A broker may answer at once where it should wait.
     private static final long RESTS_AFTER_NOTHING_NANOS = Duration.ofMillis(100).toNanos();
     private static final long COMMITS_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int MOST_AT_ONCE = 8_192;
+    private static final int MAX_AT_ONCE = 8_192;
 
     /// What all copiers of a mirror share.
-    record Shared(MirrorParts parts, Turns turns, Throttle throttle) {}
+    record Shared(MirrorParts parts, ConcurrencyLimiter turns, Throttle throttle) {}
 
     private final MirrorParts parts;
     private final Shared shared;
@@ -37,7 +37,7 @@ final class QueueCopier {
     private long nextOffset = -1;
     private boolean isSure;
     private long seenEnd;
-    private int mostAtOnce = MOST_AT_ONCE;
+    private int maxAtOnce = MAX_AT_ONCE;
     private long copiedCount;
     private long copiedBytes;
     private long goneCount;
@@ -129,7 +129,7 @@ final class QueueCopier {
         var read = new ArrayList<>(first.messages());
         long[] bytes = {bytes(read)};
         return Steps.during(
-                        () -> after(read) < seenEnd && bytes[0] < CopyBatch.MOST_BYTES && read.size() < mostAtOnce,
+                        () -> after(read) < seenEnd && bytes[0] < CopyBatch.MAX_BYTES && read.size() < maxAtOnce,
                         () -> parts.source().read(from, after(read)).thenAccept(pulled -> {
                             seenEnd = pulled.messages().isEmpty() ? after(read) : pulled.end();
                             read.addAll(pulled.messages());
@@ -152,7 +152,7 @@ final class QueueCopier {
                 .filter(message -> CopyMark.of(message).isEmpty())
                 .collect(Collectors.toCollection(ArrayList::new));
         return Steps.during(() -> !left.isEmpty(), () -> {
-                    var batch = CopyBatch.of(left.subList(0, Math.min(mostAtOnce, left.size())), this::mark);
+                    var batch = CopyBatch.of(left.subList(0, Math.min(maxAtOnce, left.size())), this::mark);
                     left.subList(0, batch.parts().size()).clear();
                     return shared.throttle.take(batch.bytes()).thenCompose(_ -> send(batch));
                 })
@@ -167,11 +167,11 @@ final class QueueCopier {
     private CompletableFuture<Void> send(CopyBatch batch) {
         int count = batch.parts().size();
         return Steps.orElse(parts.destination().send(to, batch, parts.timer().wallMillis()), failure -> {
-                    mostAtOnce = Math.max(1, count / 2);
+                    maxAtOnce = Math.max(1, count / 2);
                     throw failure;
                 })
                 .thenAccept(offset -> {
-                    mostAtOnce = Math.min(MOST_AT_ONCE, count == mostAtOnce ? count + 1 + count / 2 : mostAtOnce);
+                    maxAtOnce = Math.min(MAX_AT_ONCE, count == maxAtOnce ? count + 1 + count / 2 : maxAtOnce);
                     sent(batch, offset);
                 });
     }
@@ -182,7 +182,9 @@ final class QueueCopier {
             index.add(firstOffset + i, mark(originals.get(i)));
             if (batch.parts().get(i).properties().contains(CopyProperties.LEFT_OUT))
                 parts.notes()
-                        .accept("warning: the largest properties were dropped from the copy of offset " + originals.get(i).queueOffset() + " of " + MirrorParts.text(from) + ": together with the mirror's own properties they exceed 32 KiB");
+                        .accept("warning: the largest properties were dropped from the copy of offset "
+                                + originals.get(i).queueOffset() + " of " + MirrorParts.text(from)
+                                + ": together with the mirror's own properties they exceed 32 KiB");
         }
         var last = originals.getLast();
         resume.copied(new QueueScan.Entry(

@@ -84,7 +84,8 @@ final class ResumePoint {
             List<QueueScan.Entry> copies, int index, SiteQueues.Extent source) {
         if (index >= copies.size()) {
             parts.notes()
-                    .accept("the messages in " + MirrorParts.text(from) + " at the source differ from those copied earlier: copying the queue from its beginning");
+                    .accept("the messages in " + MirrorParts.text(from)
+                            + " at the source differ from those copied earlier: copying the queue from its beginning");
             return completedFuture(source.begin());
         }
         var copy = copies.get(index);

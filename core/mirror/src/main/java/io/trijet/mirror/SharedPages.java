@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
 ///
 /// A scan gets only pages that were requested after it began, so it sees nothing older than if it had read them itself.
 final class SharedPages {
-    static final int MOST_PAGES = 128;
+    static final int MAX_PAGES = 128;
 
     private record Read(MessageQueue queue, long offset, long number, CompletableFuture<QueueScan.Page> page) {
         boolean has(long wanted) {
@@ -33,7 +33,7 @@ final class SharedPages {
                 if (read.number >= since && read.queue.equals(queue) && read.has(offset)) return read.page;
             var read = new Read(queue, offset, readCount++, reader.apply(offset));
             newestFirst.addFirst(read);
-            if (newestFirst.size() > MOST_PAGES) newestFirst.removeLast();
+            if (newestFirst.size() > MAX_PAGES) newestFirst.removeLast();
             return read.page;
         });
     }

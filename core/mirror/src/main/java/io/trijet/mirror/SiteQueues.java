@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 /// Requests for the queues of one cluster. It reads as consumer group `reader`.
 record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
     /// Brokers return fewer by default.
-    private static final int MOST_MESSAGES = 1_000;
+    private static final int MAX_MESSAGES = 1_000;
     private static final long WAIT_MILLIS = 15_000;
     private static final long PULL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     /// A send has time for a link of 50 KB/s.
@@ -38,7 +38,7 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
     record Extent(long begin, long end) {}
 
     CompletableFuture<Pulled> read(MessageQueue queue, long offset) {
-        return pull(queue, offset, MOST_MESSAGES, 0);
+        return pull(queue, offset, MAX_MESSAGES, 0);
     }
 
     CompletableFuture<Pulled> readOne(MessageQueue queue, long offset) {
@@ -47,15 +47,15 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
 
     /// Waits some seconds if there is nothing from there on yet.
     CompletableFuture<Pulled> await(MessageQueue queue, long offset) {
-        return pull(queue, offset, MOST_MESSAGES, WAIT_MILLIS);
+        return pull(queue, offset, MAX_MESSAGES, WAIT_MILLIS);
     }
 
-    private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int most, long waitMillis) {
+    private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int max, long waitMillis) {
         var fields = about(queue)
                 .add("bname", queue.brokerName())
                 .add("consumerGroup", reader)
                 .add("queueOffset", offset)
-                .add("maxMsgNums", most)
+                .add("maxMsgNums", max)
                 .add("sysFlag", PullSysFlag.SUBSCRIPTION | (waitMillis > 0 ? PullSysFlag.SUSPEND : 0))
                 .add("commitOffset", 0)
                 .add("suspendTimeoutMillis", waitMillis)

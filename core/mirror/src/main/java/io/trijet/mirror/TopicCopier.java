@@ -25,7 +25,7 @@ final class TopicCopier {
     private final Consumer<String> notes;
     /// Those that some broker names may still lack.
     private final Set<String> unfinished = new HashSet<>();
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
 
     TopicCopier(SiteCatalog destination, Consumer<String> notes) {
         this.destination = destination;
@@ -66,7 +66,7 @@ final class TopicCopier {
                 failure -> {
                     if (failure.kind() == SiteException.Kind.UNREACHABLE || failure.kind() == SiteException.Kind.BUSY)
                         throw failure;
-                    tell("topic " + topic.name() + " cannot be created at the destination: " + failure.why());
+                    report("topic " + topic.name() + " cannot be created at the destination: " + failure.why());
                     return Steps.done();
                 });
     }
@@ -85,12 +85,12 @@ final class TopicCopier {
             var wanted = topic.attributes().get(name);
             var actual = copy.attributes().getOrDefault(name, "none");
             if (wanted != null && !wanted.equals(actual))
-                tell("warning: topic " + topic.name() + " has " + name + "=" + wanted + " at the source, but " + actual
-                        + " at the destination");
+                report("warning: topic " + topic.name() + " has " + name + "=" + wanted + " at the source, but "
+                        + actual + " at the destination");
         }
     }
 
-    private void tell(String note) {
-        if (told.add(note)) notes.accept(note);
+    private void report(String note) {
+        if (reported.add(note)) notes.accept(note);
     }
 }

@@ -23,7 +23,7 @@ final class TopicPairing {
     private final TopicCopier creator;
     private final PairRegistry registry;
     private final SortedMap<String, MirroredTopic> topics = new TreeMap<>();
-    private boolean isRefusalTold;
+    private boolean isRejectionReported;
 
     TopicPairing(QueueCopier.Shared shared, NamePattern wanted, Consumer<QueueCopier> runner) {
         this.shared = shared;
@@ -73,7 +73,8 @@ final class TopicPairing {
         for (var topic : topics()) {
             if (names.contains(topic.name())) continue;
             parts.notes()
-                    .accept("warning: the source no longer lists topic " + topic.name() + ": it is not copied until it is listed again");
+                    .accept("warning: the source no longer lists topic " + topic.name()
+                            + ": it is not copied until it is listed again");
             topic.copiers().values().forEach(QueueCopier::stop);
             topics.remove(topic.name());
         }
@@ -83,8 +84,8 @@ final class TopicPairing {
         var key = PairRegistry.key(topic.name(), parts.name());
         var recorded = all.getOrDefault(key, QueuePairs.NONE);
         var pairs = topic.wanted(recorded);
-        boolean isKnown =
-                pairs.equals(recorded) || (isRefusalTold && topic.unpaired().isEmpty());
+        boolean isKnown = pairs.equals(recorded)
+                || (isRejectionReported && topic.unpaired().isEmpty());
         var written = isKnown ? completedFuture(true) : Steps.orElse(registry.write(key, pairs), this::notRecorded);
         return written.thenRun(() -> topic.pair(pairs, shared).forEach(runner));
     }
@@ -93,11 +94,12 @@ final class TopicPairing {
     private CompletableFuture<Boolean> notRecorded(SiteException failure) {
         if (failure.kind() == SiteException.Kind.UNREACHABLE || failure.kind() == SiteException.Kind.BUSY)
             throw failure;
-        if (!isRefusalTold)
+        if (!isRejectionReported)
             parts.notes()
-                    .accept(
-                            "warning: the destination does not store the queue mapping (" + failure.why() + "). A mirror that starts after either cluster has grown may map" + " the queues differently, which reorders messages within a queue");
-        isRefusalTold = true;
+                    .accept("warning: the destination does not store the queue mapping (" + failure.why()
+                            + "). A mirror that starts after either cluster has grown may map"
+                            + " the queues differently, which reorders messages within a queue");
+        isRejectionReported = true;
         return completedFuture(false);
     }
 }

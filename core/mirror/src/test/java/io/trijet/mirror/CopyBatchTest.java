@@ -120,7 +120,7 @@ final class CopyBatchTest {
         var copy = copied(Map.of("small", "x", "large", "y".repeat(32_700)));
         assertThat(copy.get("small")).contains("x");
         assertThat(copy.get(CopyProperties.LEFT_OUT)).contains("1");
-        assertThat(copy.encodedBytes()).isLessThan(CopyProperties.MOST_BYTES);
+        assertThat(copy.encodedBytes()).isLessThan(CopyProperties.MAX_BYTES);
     }
 
     @Test
@@ -138,7 +138,7 @@ final class CopyBatchTest {
     void a_body_that_cannot_be_unpacked_begins_another_send() throws IOException {
         var plain = message(0, new byte[1]);
         for (var packed :
-                List.of(message(ZSTD, new byte[9]), message(ZLIB, new byte[9]), zipped(CopyBatch.MOST_BYTES + 1))) {
+                List.of(message(ZSTD, new byte[9]), message(ZLIB, new byte[9]), zipped(CopyBatch.MAX_BYTES + 1))) {
             assertThat(batch(plain, packed).originals()).containsExactly(plain);
             assertThat(batch(packed, plain).sysFlag()).isEqualTo(packed.sysFlag());
         }

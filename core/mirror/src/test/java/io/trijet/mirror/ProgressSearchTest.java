@@ -144,9 +144,9 @@ final class ProgressSearchTest {
 
     @Test
     void what_the_index_has_forgotten_is_read() throws Exception {
-        fill("ab".repeat(CopyIndex.MOST_RUNS));
+        fill("ab".repeat(CopyIndex.MAX_RUNS));
         for (var entry : queue) copies.add(entry.offset(), entry.mark().orElseThrow());
-        assertThat(copies.at(CopyIndex.MOST_RUNS - 1)).isEmpty();
+        assertThat(copies.at(CopyIndex.MAX_RUNS - 1)).isEmpty();
         assertThat(nextOffset(0, 900, 700)).isEqualTo(1_401);
     }
 }

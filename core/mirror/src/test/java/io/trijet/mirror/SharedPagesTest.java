@@ -88,7 +88,7 @@ class SharedPagesTest {
     @Test
     void only_the_newest_pages_are_kept() {
         var late = scan(QUEUE);
-        var far = search(scan(QUEUE), 0, (long) PAGE * SharedPages.MOST_PAGES);
+        var far = search(scan(QUEUE), 0, (long) PAGE * SharedPages.MAX_PAGES);
         answerAll();
         assertThat(far).isCompleted();
 

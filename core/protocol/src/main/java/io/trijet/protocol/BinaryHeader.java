@@ -32,8 +32,8 @@ final class BinaryHeader {
         int fieldsLength = lengthAt(header, remarkAt + remarkLength, "fields");
         int fieldsAt = remarkAt + remarkLength + 4;
         if (fieldsAt + fieldsLength != header.length)
-            throw new MalformedFrameException(
-                    "the fields end at byte " + (fieldsAt + fieldsLength) + ", but the header length is " + header.length);
+            throw new MalformedFrameException("the fields end at byte " + (fieldsAt + fieldsLength)
+                    + ", but the header length is " + header.length);
         checkFields(header, fieldsAt, limits.headerFields());
         return new Frame(
                 HeaderEncoding.ROCKETMQ,
@@ -99,8 +99,8 @@ final class BinaryHeader {
             throw new MalformedFrameException("the header ends before the " + what + " at " + at);
         int length = intAt(header, at);
         if (length < 0 || length > header.length - at - 4)
-            throw new MalformedFrameException(
-                    "invalid " + what + " length " + length + " at byte " + at + "; the header length is " + header.length);
+            throw new MalformedFrameException("invalid " + what + " length " + length + " at byte " + at
+                    + "; the header length is " + header.length);
         return length;
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// Each command is a row in the `COMMANDS` table of its area, next to its request record: in `Request`,
 /// `ConsumerRequest` and so on.
-public record Command(String name, int code, Scope scope, By by, Reader<?> reader, Needs<?> needs) {
+public record Command(String name, int code, Scope scope, By by, Reader<?> reader, RequestPermissions<?> needs) {
     /// What a request concerns, and so which shard handles it.
     public enum Scope {
         /// The requested broker name: its messages, queues and figures.
@@ -50,7 +50,7 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         R read(Fields fields, MemorySegment body) throws InvalidRequestException, MalformedJsonException;
     }
 
-    static <R extends Request> Command command(Routing to, Reader<R> reader, Needs<R> needs) {
+    static <R extends Request> Command command(Routing to, Reader<R> reader, RequestPermissions<R> needs) {
         return new Command(to.name, to.code, to.scope, to.by, reader, needs);
     }
 
@@ -78,7 +78,9 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
             return reader.read(frame.fields(), frame.body());
         } catch (MalformedJsonException e) {
             throw new InvalidRequestException(
-                    ResponseCode.INVALID_PARAMETER, "the body of request " + code + " is invalid: " + e.getMessage(), e);
+                    ResponseCode.INVALID_PARAMETER,
+                    "the body of request " + code + " is invalid: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -86,7 +88,7 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
     /// `cluster` is what policies call the cluster.
     @SuppressWarnings("unchecked")
     public List<RequiredAccess> needs(Request request, Resource cluster) {
-        return ((Needs<Request>) needs).of(request, cluster);
+        return ((RequestPermissions<Request>) needs).of(request, cluster);
     }
 
     @Override

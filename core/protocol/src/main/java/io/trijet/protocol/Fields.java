@@ -199,7 +199,8 @@ public final class Fields {
             block.putShort(0);
             block.putUtf8(name);
             int length = block.size() - lengthAt - 2;
-            if (length > Short.MAX_VALUE) throw new IllegalArgumentException("a field name of " + length + " bytes is too long");
+            if (length > Short.MAX_VALUE)
+                throw new IllegalArgumentException("a field name of " + length + " bytes is too long");
             block.setShort(lengthAt, length);
         }
     }

@@ -33,7 +33,8 @@ public final class FrameCodec {
             throw new MalformedFrameException(
                     "the declared frame length of " + declaredLength + " bytes is too short for a header");
         if (declaredLength > limits.frameBytes() - 4)
-            throw new MalformedFrameException("the declared frame length is " + declaredLength + " bytes; at most " + (limits.frameBytes() - 4) + " are accepted");
+            throw new MalformedFrameException("the declared frame length is " + declaredLength + " bytes; at most "
+                    + (limits.frameBytes() - 4) + " are accepted");
         return 4 + declaredLength;
     }
 
@@ -42,13 +43,13 @@ public final class FrameCodec {
         if (bytes.byteSize() < PREFIX_BYTES)
             throw new MalformedFrameException("a frame of " + bytes.byteSize() + " bytes is too short");
         if (frameBytes(bytes.get(INT, 0), limits) != bytes.byteSize())
-            throw new MalformedFrameException(
-                    "the declared frame length is " + bytes.get(INT, 0) + " bytes, but the actual length is " + (bytes.byteSize() - 4));
+            throw new MalformedFrameException("the declared frame length is " + bytes.get(INT, 0)
+                    + " bytes, but the actual length is " + (bytes.byteSize() - 4));
         int word = bytes.get(INT, 4);
         int headerBytes = word & HEADER_LENGTH_MASK;
         if (headerBytes > limits.headerBytes())
-            throw new MalformedFrameException(
-                    "the header length is " + headerBytes + " bytes; at most " + limits.headerBytes() + " are accepted");
+            throw new MalformedFrameException("the header length is " + headerBytes + " bytes; at most "
+                    + limits.headerBytes() + " are accepted");
         if (headerBytes > bytes.byteSize() - PREFIX_BYTES)
             throw new MalformedFrameException(
                     "a header of " + headerBytes + " bytes does not fit in a frame of length " + bytes.byteSize());

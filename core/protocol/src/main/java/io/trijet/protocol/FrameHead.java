@@ -42,7 +42,7 @@ public final class FrameHead {
     }
 
     /// The answer to the frame's sender. `why` says what is wrong with the frame.
-    public static Response refusal(Frame head, String why) {
+    public static Response rejection(Frame head, String why) {
         boolean isSend = switch (head.code()) {
             case RequestCode.SEND_MESSAGE,
                     RequestCode.SEND_MESSAGE_V2,
@@ -52,10 +52,9 @@ public final class FrameHead {
             default -> false;
         };
         return isSend
-                ? Response.refuse(
+                ? Response.reject(
                         ResponseCode.MESSAGE_ILLEGAL,
                         "message rejected, its properties or body may be too large: " + why)
-                : Response.refuse(
-                        ResponseCode.INVALID_PARAMETER, "request " + head.code() + " rejected: " + why);
+                : Response.reject(ResponseCode.INVALID_PARAMETER, "request " + head.code() + " rejected: " + why);
     }
 }

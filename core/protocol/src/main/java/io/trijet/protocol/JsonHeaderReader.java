@@ -135,7 +135,8 @@ final class JsonHeaderReader {
         skipBlanks();
         readText(block);
         int nameLength = block.size() - start - 2;
-        if (nameLength > Short.MAX_VALUE) throw new MalformedFrameException("a field name of " + nameLength + " bytes is too long");
+        if (nameLength > Short.MAX_VALUE)
+            throw new MalformedFrameException("a field name of " + nameLength + " bytes is too long");
         block.setShort(start, nameLength);
         expect(':');
         skipBlanks();
@@ -234,7 +235,8 @@ final class JsonHeaderReader {
 
     private void skipNested(char close) throws MalformedFrameException {
         at++;
-        if (++depth > MAX_DEPTH) throw new MalformedFrameException("the header is nested more than " + MAX_DEPTH + " levels deep");
+        if (++depth > MAX_DEPTH)
+            throw new MalformedFrameException("the header is nested more than " + MAX_DEPTH + " levels deep");
         if (!skipIf(close)) {
             do {
                 skipBlanks();

@@ -27,17 +27,18 @@ public final class NameRules {
     public static Optional<String> clientIdFault(String clientId) {
         if (clientId.isEmpty()) return Optional.of("the client id is empty");
         if (clientId.length() <= MAX_CLIENT_ID_CHARS) return Optional.empty();
-        return Optional.of("the client id has " + clientId.length() + " characters; at most " + MAX_CLIENT_ID_CHARS + " are allowed: set a shorter instanceName");
+        return Optional.of("the client id has " + clientId.length() + " characters; at most " + MAX_CLIENT_ID_CHARS
+                + " are allowed: set a shorter instanceName");
     }
 
     private static Optional<String> fault(String what, String name, int maxChars) {
         if (name.isEmpty()) return Optional.of("the " + what + " name is empty");
         if (name.length() > maxChars)
-            return Optional.of("the " + what + " name has " + name.length() + " characters; at most " + maxChars + " are allowed");
+            return Optional.of(
+                    "the " + what + " name has " + name.length() + " characters; at most " + maxChars + " are allowed");
         for (int i = 0; i < name.length(); i++) {
             if (!isAllowed(name.charAt(i)))
-                return Optional.of(
-                        "the " + what + " name '" + name + "' may contain only letters, digits and %|_-");
+                return Optional.of("the " + what + " name '" + name + "' may contain only letters, digits and %|_-");
         }
         return Optional.empty();
     }

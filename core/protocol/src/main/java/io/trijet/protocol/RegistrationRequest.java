@@ -5,7 +5,7 @@ import static io.trijet.protocol.Command.By.ANY_REPLICA;
 import static io.trijet.protocol.Command.Scope.NODE;
 import static io.trijet.protocol.Command.command;
 import static io.trijet.protocol.Command.to;
-import static io.trijet.protocol.Needs.cluster;
+import static io.trijet.protocol.RequestPermissions.cluster;
 import static io.trijet.protocol.access.Action.UPDATE;
 
 import io.trijet.protocol.body.DataVersion;

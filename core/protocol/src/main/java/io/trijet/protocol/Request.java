@@ -8,11 +8,11 @@ import static io.trijet.protocol.Command.Scope.BROKER;
 import static io.trijet.protocol.Command.Scope.NODE;
 import static io.trijet.protocol.Command.command;
 import static io.trijet.protocol.Command.to;
-import static io.trijet.protocol.Needs.both;
-import static io.trijet.protocol.Needs.nothing;
-import static io.trijet.protocol.Needs.toBoth;
-import static io.trijet.protocol.Needs.toGroup;
-import static io.trijet.protocol.Needs.toTopic;
+import static io.trijet.protocol.RequestPermissions.both;
+import static io.trijet.protocol.RequestPermissions.nothing;
+import static io.trijet.protocol.RequestPermissions.toBoth;
+import static io.trijet.protocol.RequestPermissions.toGroup;
+import static io.trijet.protocol.RequestPermissions.toTopic;
 import static io.trijet.protocol.access.Action.PUB;
 import static io.trijet.protocol.access.Action.SUB;
 

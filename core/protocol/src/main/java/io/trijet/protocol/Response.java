@@ -26,7 +26,7 @@ public record Response(int code, @Nullable String remark, Fields fields, MemoryS
     }
 
     /// Creates an error response. `remark` is shown to users: say what is wrong and what to do.
-    public static Response refuse(int code, String remark) {
+    public static Response reject(int code, String remark) {
         return new Response(code, remark, Fields.NONE, NO_BODY);
     }
 }

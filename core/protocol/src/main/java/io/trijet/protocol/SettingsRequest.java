@@ -7,7 +7,7 @@ import static io.trijet.protocol.Command.Scope.MEMBERS;
 import static io.trijet.protocol.Command.Scope.NODE;
 import static io.trijet.protocol.Command.command;
 import static io.trijet.protocol.Command.to;
-import static io.trijet.protocol.Needs.cluster;
+import static io.trijet.protocol.RequestPermissions.cluster;
 import static io.trijet.protocol.access.Action.GET;
 
 import io.trijet.protocol.access.RequiredAccess;

@@ -7,7 +7,7 @@ import static io.trijet.protocol.Command.Scope.MEMBERS;
 import static io.trijet.protocol.Command.Scope.NODE;
 import static io.trijet.protocol.Command.command;
 import static io.trijet.protocol.Command.to;
-import static io.trijet.protocol.Needs.cluster;
+import static io.trijet.protocol.RequestPermissions.cluster;
 import static io.trijet.protocol.access.Action.GET;
 import static io.trijet.protocol.access.Action.UPDATE;
 
@@ -108,8 +108,7 @@ public sealed interface UserRequest extends Request {
         var resource = fields.text("resource", "").strip();
         var pattern = ResourcePattern.of(resource);
         if (pattern.isEmpty() && !resource.isEmpty())
-            throw new InvalidRequestException(
-                    ResponseCode.INVALID_PARAMETER, "invalid resource '" + resource + "'");
+            throw new InvalidRequestException(ResponseCode.INVALID_PARAMETER, "invalid resource '" + resource + "'");
         return new DeleteAcl(subject(fields), pattern, AclInfo.isDefault(fields.text("policyType", "")));
     }
 

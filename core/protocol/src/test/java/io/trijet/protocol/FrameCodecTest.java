@@ -134,7 +134,7 @@ final class FrameCodecTest {
 
     @Test
     void java_clients_are_answered_in_binary_and_others_in_their_own_encoding() throws Exception {
-        var answer = Response.refuse(ResponseCode.TOPIC_NOT_EXIST, "no such topic");
+        var answer = Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no such topic");
         assertThat(encodingOfAnswer(HeaderEncoding.JSON, Language.JAVA, 513, answer))
                 .isEqualTo(HeaderEncoding.ROCKETMQ);
         assertThat(encodingOfAnswer(HeaderEncoding.JSON, Language.JAVA, 100, answer))
@@ -143,7 +143,7 @@ final class FrameCodecTest {
                 .isEqualTo(HeaderEncoding.JSON);
         assertThat(encodingOfAnswer(HeaderEncoding.ROCKETMQ, Language.CPP, 1, answer))
                 .isEqualTo(HeaderEncoding.ROCKETMQ);
-        var wide = Response.refuse(40_000, "a code that 16 bits cannot say");
+        var wide = Response.reject(40_000, "a code that 16 bits cannot say");
         assertThat(encodingOfAnswer(HeaderEncoding.ROCKETMQ, Language.JAVA, 513, wide))
                 .isEqualTo(HeaderEncoding.JSON);
     }

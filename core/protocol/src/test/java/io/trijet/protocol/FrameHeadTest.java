@@ -19,7 +19,7 @@ final class FrameHeadTest {
     void a_frame_with_very_large_properties_tells_who_sent_it(HeaderEncoding encoding) {
         for (int bytes : new int[] {Limits.DEFAULT.headerBytes(), 5 << 20}) {
             var frame = frame(encoding, Fields.of("i", "key\u0001" + "x".repeat(bytes)), Frame.ONE_WAY);
-            assertRefused(frame);
+            assertRejected(frame);
             var head = FrameHead.read(frame).orElseThrow();
             assertThat(head.code()).isEqualTo(RequestCode.SEND_MESSAGE_V2);
             assertThat(head.opaque()).isEqualTo(7);
@@ -34,7 +34,7 @@ final class FrameHeadTest {
         var fields = Fields.builder();
         for (int i = 0; i <= Limits.DEFAULT.headerFields(); i++) fields.add("f" + i, i);
         var frame = frame(encoding, fields.build(), 0);
-        assertRefused(frame);
+        assertRejected(frame);
         assertThat(FrameHead.read(frame).orElseThrow().opaque()).isEqualTo(7);
     }
 
@@ -47,7 +47,7 @@ final class FrameHeadTest {
             })
     void a_header_with_a_wrong_field_tells_who_sent_it(String header) {
         var frame = Frames.json(header);
-        assertRefused(frame);
+        assertRejected(frame);
         assertThat(FrameHead.read(frame).orElseThrow().opaque()).isEqualTo(7);
     }
 
@@ -88,8 +88,8 @@ final class FrameHeadTest {
                 null,
                 Fields.NONE,
                 Response.NO_BODY);
-        assertThat(FrameHead.refusal(send, "too large").code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
-        assertThat(FrameHead.refusal(send, "too large").remark()).contains("too large");
+        assertThat(FrameHead.rejection(send, "too large").code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
+        assertThat(FrameHead.rejection(send, "too large").remark()).contains("too large");
         var pull = new Frame(
                 HeaderEncoding.JSON,
                 RequestCode.PULL_MESSAGE,
@@ -100,7 +100,7 @@ final class FrameHeadTest {
                 null,
                 Fields.NONE,
                 Response.NO_BODY);
-        assertThat(FrameHead.refusal(pull, "too large").code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+        assertThat(FrameHead.rejection(pull, "too large").code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
     }
 
     /// Else a header just below the limit could not be handed over to another node.
@@ -126,7 +126,7 @@ final class FrameHeadTest {
                 MemorySegment.ofArray(new byte[100])));
     }
 
-    private static void assertRefused(MemorySegment frame) {
+    private static void assertRejected(MemorySegment frame) {
         assertThatThrownBy(() -> FrameCodec.decode(frame, Limits.DEFAULT)).isInstanceOf(MalformedFrameException.class);
     }
 }

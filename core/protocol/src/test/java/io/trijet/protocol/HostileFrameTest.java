@@ -20,10 +20,10 @@ final class HostileFrameTest {
 
     @Test
     void the_frame_length_is_checked_before_memory_is_spent() throws Exception {
-        int most = LIMITS.frameBytes() - 4;
+        int max = LIMITS.frameBytes() - 4;
         assertThat(FrameCodec.frameBytes(4, LIMITS)).isEqualTo(8);
-        assertThat(FrameCodec.frameBytes(most, LIMITS)).isEqualTo(LIMITS.frameBytes());
-        for (int wrong : new int[] {3, 0, -1, most + 1, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
+        assertThat(FrameCodec.frameBytes(max, LIMITS)).isEqualTo(LIMITS.frameBytes());
+        for (int wrong : new int[] {3, 0, -1, max + 1, Integer.MAX_VALUE, Integer.MIN_VALUE}) {
             assertThatThrownBy(() -> FrameCodec.frameBytes(wrong, LIMITS))
                     .isInstanceOf(MalformedFrameException.class)
                     .hasMessageContaining(Integer.toString(wrong));
@@ -34,9 +34,9 @@ final class HostileFrameTest {
     void a_header_has_at_most_64_kib() throws Exception {
         var start = "{\"code\":1,\"remark\":\"";
         var end = "\"}";
-        int most = LIMITS.headerBytes() - start.length() - end.length();
-        assertThat(decode(Frames.json(start + "x".repeat(most) + end)).remark()).hasSize(most);
-        assertMalformed(Frames.json(start + "x".repeat(most + 1) + end), "65537");
+        int max = LIMITS.headerBytes() - start.length() - end.length();
+        assertThat(decode(Frames.json(start + "x".repeat(max) + end)).remark()).hasSize(max);
+        assertMalformed(Frames.json(start + "x".repeat(max + 1) + end), "65537");
     }
 
     @Test

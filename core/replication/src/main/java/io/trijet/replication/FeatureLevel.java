@@ -71,10 +71,12 @@ public final class FeatureLevel {
         if (!root.exists(FILE)) return new FeatureLevel(root, FIRST);
         var text = new String(root.read(FILE).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).strip();
         if (!text.matches("[1-9][0-9]{0,8}"))
-            throw new IOException("the file " + FILE + " in the data directory contains '" + text + "' instead of a number: delete only this file; the number is also stored in the log");
+            throw new IOException("the file " + FILE + " in the data directory contains '" + text
+                    + "' instead of a number: delete only this file; the number is also stored in the log");
         int level = Integer.parseInt(text);
         if (level > NEWEST)
-            throw new IOException("the cluster has feature level " + level + ", but this version supports only up to " + NEWEST + ": start the version that the other nodes run");
+            throw new IOException("the cluster has feature level " + level + ", but this version supports only up to "
+                    + NEWEST + ": start the version that the other nodes run");
         return new FeatureLevel(root, level);
     }
 
@@ -95,13 +97,14 @@ public final class FeatureLevel {
     }
 
     /// Why something is not taken yet that version 0.1.0 does not know; empty if it is.
-    public Optional<String> refusal(String what) {
-        return refusal(TIMERS, what);
+    public Optional<String> rejection(String what) {
+        return rejection(TIMERS, what);
     }
 
     /// Why something is not taken yet that only members of this level know; empty if it is.
-    public Optional<String> refusal(int needed, String what) {
+    public Optional<String> rejection(int needed, String what) {
         if (current >= needed) return Optional.empty();
-        return Optional.of(what + " need feature level " + needed + ", but this cluster is at level " + current + ": run 'trijet upgrade --finish' once every node runs the new version");
+        return Optional.of(what + " need feature level " + needed + ", but this cluster is at level " + current
+                + ": run 'trijet upgrade --finish' once every node runs the new version");
     }
 }

@@ -103,7 +103,8 @@ public final class Membership {
 
     private void check() {
         if (numbered.size() > MAX_MEMBERS)
-            throw new IllegalArgumentException("at most " + MAX_MEMBERS + " members are allowed, got " + numbered.size());
+            throw new IllegalArgumentException(
+                    "at most " + MAX_MEMBERS + " members are allowed, got " + numbered.size());
         if (new TreeSet<>(members).size() != members.size())
             throw new IllegalArgumentException("a member is listed twice: " + members);
         if (!members.contains(self)) throw new IllegalArgumentException(self + " is not one of the members " + members);

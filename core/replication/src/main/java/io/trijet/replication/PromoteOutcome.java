@@ -9,5 +9,5 @@ public sealed interface PromoteOutcome {
     record Promoted(long term, long lostBytes, long lostMessages) implements PromoteOutcome {}
 
     /// Nothing changed. `why` describes the obstacle and what to do.
-    record Refused(String why) implements PromoteOutcome {}
+    record Rejected(String why) implements PromoteOutcome {}
 }

@@ -20,7 +20,7 @@ public record RecoveryOutcome(
         replicas = List.copyOf(replicas);
     }
 
-    public static RecoveryOutcome refused(String why, long generation) {
+    public static RecoveryOutcome rejected(String why, long generation) {
         return new RecoveryOutcome(Verdict.REFUSED, why, Optional.empty(), false, generation, List.of());
     }
 

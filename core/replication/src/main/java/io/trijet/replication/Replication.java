@@ -41,8 +41,9 @@ public interface Replication extends AutoCloseable {
 
     /// Lets this member go on alone in a new generation (`raft`), if no majority answers and no member that does has a
     /// more complete log. The outcome comes once, within about a second.
-    default void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
-        outcome.accept(RecoveryOutcome.refused("forced recovery applies only to mode raft: see 'trijet promote --help'", 0));
+    default void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) {
+        outcome.accept(
+                RecoveryOutcome.rejected("forced recovery applies only to mode raft: see 'trijet promote --help'", 0));
     }
 
     default RecoveryStatus recovery() {

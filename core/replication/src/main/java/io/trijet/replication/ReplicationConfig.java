@@ -68,9 +68,9 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
                     Duration.ofSeconds(1));
         }
 
-        private static void atLeast(String name, Duration value, Duration least) {
-            if (value.compareTo(least) < 0)
-                throw new IllegalArgumentException(name + " must be at least " + least + ", was " + value);
+        private static void atLeast(String name, Duration value, Duration min) {
+            if (value.compareTo(min) < 0)
+                throw new IllegalArgumentException(name + " must be at least " + min + ", was " + value);
         }
     }
 
@@ -103,9 +103,8 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
             return new Shipping(chunkBytes, passBytes, inFlightBytes, bytesPerSecond);
         }
 
-        private static void atLeast(String name, int value, int least) {
-            if (value < least)
-                throw new IllegalArgumentException(name + " must be at least " + least + ", was " + value);
+        private static void atLeast(String name, int value, int min) {
+            if (value < min) throw new IllegalArgumentException(name + " must be at least " + min + ", was " + value);
         }
     }
 

@@ -7,19 +7,13 @@ import io.trijet.environment.Metric;
 public enum ReplicationMetric implements Metric {
     TERM(Kind.GAUGE, Unit.COUNT, "Highest term among this node's broker names."),
     SAFE_END(Kind.GAUGE, Unit.BYTES, "Safe end (high watermark), summed over broker names."),
-    UNSAFE_BYTES(
-            Kind.GAUGE,
-            Unit.BYTES,
-            "Uncommitted log bytes, which a crash could lose."),
+    UNSAFE_BYTES(Kind.GAUGE, Unit.BYTES, "Uncommitted log bytes, which a crash could lose."),
     IN_SYNC_REPLICAS(Kind.GAUGE, Unit.COUNT, "Connected, caught-up replicas."),
-    FURTHEST_LAG_BYTES(
-            Kind.GAUGE, Unit.BYTES, "Largest replica lag."),
+    FURTHEST_LAG_BYTES(Kind.GAUGE, Unit.BYTES, "Largest replica lag."),
     TERMS_OPENED(Unit.COUNT, "Times this node became leader."),
     STEPPED_DOWN(Unit.COUNT, "Step-downs caused by a higher term."),
     MEMBERS_ADMITTED(Unit.COUNT, "Data directories this leader admitted as voters (raft)."),
-    OLDER_COPIES(
-            Unit.COUNT,
-            "Times this data directory was found rolled back and stopped counting."),
+    OLDER_COPIES(Unit.COUNT, "Times this data directory was found rolled back and stopped counting."),
     PROMOTIONS_REFUSED(Unit.COUNT, "Promotions rejected for risking acknowledged messages."),
     DATA_LOSS_ACCEPTED(Unit.COUNT, "Promotions performed despite missing members."),
     FORCED_RECOVERIES(Unit.COUNT, "Forced recoveries on this node."),
@@ -33,18 +27,14 @@ public enum ReplicationMetric implements Metric {
     COPIES_GIVEN_UP(Unit.COUNT, "Replicas deleted here after reassignment."),
     SEEDS_SENT(Unit.COUNT, "Snapshots sent to empty or lagging replicas."),
     SEEDS_REFUSED(Unit.COUNT, "Snapshots rejected: oversized or not as announced."),
-    SHIPMENTS(
-            Unit.COUNT, "Append batches sent to replicas."),
+    SHIPMENTS(Unit.COUNT, "Append batches sent to replicas."),
     BYTES_SHIPPED(Unit.BYTES, "Log bytes sent to replicas, including resends."),
     BYTES_RESENT(Unit.BYTES, "In-flight log bytes resent."),
     GAPS(Unit.COUNT, "Appends received after a missing one."),
     REPEATED(Unit.COUNT, "Duplicate appends received."),
     APPENDS_PUT_OFF(Unit.COUNT, "Appends deferred: disk full; the leader retries."),
-    CUTS_PUT_OFF(
-            Unit.COUNT,
-            "Truncations and resets deferred: disk full; the leader retries."),
-    SAFE_ENDS_TOLD(
-            Unit.COUNT, "Safe-end updates sent without an append."),
+    CUTS_PUT_OFF(Unit.COUNT, "Truncations and resets deferred: disk full; the leader retries."),
+    SAFE_ENDS_TOLD(Unit.COUNT, "Safe-end updates sent without an append."),
     STALE_TERM(Unit.COUNT, "Peer messages ignored: stale term."),
     STALE_LINK(Unit.COUNT, "Peer messages ignored: stale replication session."),
     FOREIGN_CLUSTER(Unit.COUNT, "Peer messages rejected: wrong cluster or broker name."),
@@ -63,23 +53,11 @@ public enum ReplicationMetric implements Metric {
     RANGES_GIVEN_UP(Unit.COUNT, "Corrupt ranges dropped because retention deleted them on all peers."),
     RANGE_BYTES_GIVEN(Unit.BYTES, "Log bytes sent to repair peers."),
     KEPT_FILES_TAKEN(Unit.COUNT, "Kept-message files fetched from peers."),
-    KEPT_FILES_REFUSED(
-            Unit.COUNT,
-            "Corrupt kept-message files received from peers."),
-    KEPT_BYTES_GIVEN(
-            Unit.BYTES, "Bytes of kept-message files sent to peers."),
-    CLOCK_APART(
-            Kind.GAUGE,
-            Unit.NANOS,
-            "Wall-clock skew from the time most members agree on."),
-    CLOCK_UNCONFIRMED(
-            Kind.GAUGE,
-            Unit.NANOS,
-            "Unconfirmed clock advance; delays retention until confirmed."),
-    NODE_SLOW(
-            Kind.GAUGE,
-            Unit.COUNT,
-            "Why this node is too slow to lead: 1 disk, 2 network, 3 CPU; otherwise 0."),
+    KEPT_FILES_REFUSED(Unit.COUNT, "Corrupt kept-message files received from peers."),
+    KEPT_BYTES_GIVEN(Unit.BYTES, "Bytes of kept-message files sent to peers."),
+    CLOCK_APART(Kind.GAUGE, Unit.NANOS, "Wall-clock skew from the time most members agree on."),
+    CLOCK_UNCONFIRMED(Kind.GAUGE, Unit.NANOS, "Unconfirmed clock advance; delays retention until confirmed."),
+    NODE_SLOW(Kind.GAUGE, Unit.COUNT, "Why this node is too slow to lead: 1 disk, 2 network, 3 CPU; otherwise 0."),
     JUDGED_SLOW(Unit.COUNT, "Times this node was marked slow."),
     ZONES_RELAXED(Kind.GAUGE, Unit.COUNT, "1 while ack-zones = 2 is relaxed here."),
     SUSPECTED(Unit.COUNT, "Times a silent member became suspect."),

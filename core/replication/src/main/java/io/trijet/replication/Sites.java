@@ -27,5 +27,5 @@ public interface Sites {
     }
 
     /// Reports the duration of an fsync that acknowledgements wait for.
-    default void forced(long nanos) {}
+    default void fsynced(long nanos) {}
 }

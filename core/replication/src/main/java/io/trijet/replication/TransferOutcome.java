@@ -9,5 +9,5 @@ public sealed interface TransferOutcome {
     record Transferred(NodeId to, long term) implements TransferOutcome {}
 
     /// Leadership did not move. `why` describes the obstacle and what to do.
-    record Refused(String why) implements TransferOutcome {}
+    record Rejected(String why) implements TransferOutcome {}
 }

@@ -181,7 +181,7 @@ final class AcknowledgementTest {
     void a_disk_that_fails_ends_the_member_and_what_waited_is_not_acknowledged() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.ASYNC, 2);
         var leader = cluster.member(0);
-        leader.disk().faults().failForces(name -> name.contains("group-0/log"), 1);
+        leader.disk().faults().failFsyncs(name -> name.contains("group-0/log"), 1);
         leader.send(100);
         cluster.run(SECOND);
         assertThat(leader.failures).hasSize(1);

@@ -60,7 +60,7 @@ final class PromotionTest {
         cluster.member(2).node.kill();
         cluster.member(0).start();
         cluster.run(SECOND);
-        assertThat(cluster.promote(0, false)).isInstanceOf(PromoteOutcome.Refused.class);
+        assertThat(cluster.promote(0, false)).isInstanceOf(PromoteOutcome.Rejected.class);
 
         cluster.member(2).start();
         cluster.run(SECOND);
@@ -78,8 +78,8 @@ final class PromotionTest {
         var outcome = cluster.promote(1, false);
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        PromoteOutcome.Refused.class,
-                        refused -> assertThat(refused.why())
+                        PromoteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why())
                                 .startsWith("no answer from n0 and n2")
                                 .contains("--accept-data-loss"));
         assertThat(cluster.member(1).count(ReplicationMetric.PROMOTIONS_REFUSED))
@@ -318,7 +318,8 @@ final class PromotionTest {
         var cluster = ReplicatedShard.running(15, ReplicationMode.SYNC, 3);
         cluster.member(0).node.pause();
         cluster.member(1).promote(false);
-        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Refused("a promotion is already in progress"));
+        assertThat(cluster.promote(1, false))
+                .isEqualTo(new PromoteOutcome.Rejected("a promotion is already in progress"));
         cluster.await("the first succeeds", () -> cluster.member(1).isLeading());
         cluster.member(0).node.resume();
         cluster.awaitInSync(1);

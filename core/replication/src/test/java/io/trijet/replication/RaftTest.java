@@ -175,10 +175,10 @@ final class RaftTest {
         cluster.run(SECOND);
         assertThat(cluster.transfer(0, 2))
                 .isInstanceOfSatisfying(
-                        TransferOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).isNotEmpty());
+                        TransferOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).isNotEmpty());
         cluster.sendSafely(0, 2);
-        assertThat(cluster.transfer(1, 2)).isEqualTo(new TransferOutcome.Refused("n1 does not lead but n0 does"));
+        assertThat(cluster.transfer(1, 2)).isEqualTo(new TransferOutcome.Rejected("n1 does not lead but n0 does"));
     }
 
     @Test
@@ -188,7 +188,7 @@ final class RaftTest {
         var second = cluster.member(0).transfer(cluster.member(2).id());
         for (int other : new int[] {0, 1})
             assertThat(cluster.transfer(0, other))
-                    .isEqualTo(new TransferOutcome.Refused(
+                    .isEqualTo(new TransferOutcome.Rejected(
                             "it is just being handed over to n2: ask again once that is done"));
         cluster.await("both outcomes", SECOND, () -> first.get() != null && second.get() != null);
         assertThat(first.get()).isInstanceOf(TransferOutcome.Transferred.class).isEqualTo(second.get());
@@ -240,7 +240,7 @@ final class RaftTest {
         cluster.run(30 * SECOND);
         assertThat(cluster.leader()).isEqualTo(2);
         assertThat(cluster.transfer(2, 0))
-                .isEqualTo(new TransferOutcome.Refused(
+                .isEqualTo(new TransferOutcome.Rejected(
                         "n0 is to lead nothing: it is about to be stopped, or unfit to lead"));
         cluster.sendSafely(2, 3);
         cluster.awaitInSync(2);

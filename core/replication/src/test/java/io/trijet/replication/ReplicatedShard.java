@@ -140,7 +140,7 @@ public final class ReplicatedShard {
                 IntStream.of(numbers).mapToObj(number -> member(number).id()).collect(Collectors.toSet());
     }
 
-    WantedVoters wishes() {
+    WantedVoters requestChangeCount() {
         return new WantedVoters() {
             @Override
             public Set<NodeId> wanted() {
@@ -163,7 +163,7 @@ public final class ReplicatedShard {
                 && member(leader).view().voters().equals(wanted);
     }
 
-    LeaderCounts burden(NodeId self) {
+    LeaderCounts background(NodeId self) {
         return new LeaderCounts() {
             @Override
             public boolean isTooMuch() {
@@ -277,12 +277,12 @@ public final class ReplicatedShard {
         acked.add(new Acked(by.id(), sent.id(), sent.end(), copies));
         if (!mayLose && config.flush() == FlushMode.SYNC)
             check(
-                    copies >= Math.min(2, leastVoters(by.view().voters())) || isAnyDown(),
+                    copies >= Math.min(2, minVoters(by.view().voters())) || isAnyDown(),
                     "message " + sent + " acknowledged with " + copies + " copies");
     }
 
     /// The last step of a change holds before it is safe.
-    private static int leastVoters(ReplicationView.VotersView voters) {
+    private static int minVoters(ReplicationView.VotersView voters) {
         int now = voters.now().size();
         return voters.isChanging() ? Math.min(now, voters.next().size()) : now;
     }

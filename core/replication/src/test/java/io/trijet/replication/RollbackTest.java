@@ -155,7 +155,7 @@ final class RollbackTest {
         cluster.member(2).start();
         cluster.run(SECOND);
         for (int number : new int[] {1, 2})
-            assertThat(cluster.promote(number, false)).as("n" + number).isInstanceOf(PromoteOutcome.Refused.class);
+            assertThat(cluster.promote(number, false)).as("n" + number).isInstanceOf(PromoteOutcome.Rejected.class);
 
         cluster.member(0).start();
         cluster.awaitInSync(cluster.awaitLeader());

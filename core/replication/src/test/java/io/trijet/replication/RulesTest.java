@@ -71,7 +71,7 @@ final class RulesTest {
         var facts = new PromotionRule.Facts(mode, cause, Math.max(2, absent.size()), absent, isLeaderHere, isOver);
         var decided = switch (PromotionRule.decide(facts)) {
             case Decision.Wait _ -> "wait";
-            case Decision.Refuse _ -> "refuse";
+            case Decision.Reject _ -> "refuse";
             case Decision.Go(boolean mayLose, boolean isLossAccepted) ->
                 isLossAccepted ? "lossy" : mayLose ? "may lose" : "go";
         };

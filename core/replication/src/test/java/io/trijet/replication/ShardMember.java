@@ -176,9 +176,9 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
                 memory(),
                 this,
                 present(kept),
-                cluster.burden(id()),
+                cluster.background(id()),
                 level(),
-                cluster.wishes(),
+                cluster.requestChangeCount(),
                 Sites.NONE);
         var opened = ReplicationFactory.open(cluster.mode, parts);
         replication = opened;
@@ -193,7 +193,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     }
 
     /// Hears which members there are, if it runs.
-    void hear(List<Optional<NodeId>> numbered) {
+    void receive(List<Optional<NodeId>> numbered) {
         knowsAll = true;
         if (!isUp()) return;
         var preferred = numbered.stream().flatMap(Optional::stream).findFirst().orElseThrow();

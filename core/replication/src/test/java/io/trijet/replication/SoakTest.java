@@ -190,7 +190,7 @@ final class SoakTest {
                     }
                 }
                 default -> {
-                    if (!member.knowsAll) member.hear(cluster.numbered());
+                    if (!member.knowsAll) member.receive(cluster.numbered());
                     else if (cluster.changesVoters()) changeVoters();
                 }
             }
@@ -217,7 +217,7 @@ final class SoakTest {
             cluster.network.quality(LinkQuality.PERFECT);
             for (var member : cluster.members) {
                 if (member.node.isPaused()) member.node.resume();
-                if (!member.knowsAll) member.hear(cluster.numbered());
+                if (!member.knowsAll) member.receive(cluster.numbered());
                 cluster.check(member.failures.isEmpty(), member.id() + " failed: " + member.failures);
             }
             cluster.startAll();

@@ -21,7 +21,7 @@ final class StandaloneTest {
         cluster.sendSafely(0, 1);
         cluster.assertNothingLost(0);
         assertThat(single.view().replicas()).hasSize(1);
-        assertThat(cluster.promote(0, false)).isInstanceOf(PromoteOutcome.Refused.class);
+        assertThat(cluster.promote(0, false)).isInstanceOf(PromoteOutcome.Rejected.class);
     }
 
     @Test

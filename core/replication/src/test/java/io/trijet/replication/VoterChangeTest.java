@@ -83,13 +83,13 @@ final class VoterChangeTest {
     void a_new_member_may_leave_at_any_moment() {
         for (int delay = 0; delay < 60; delay++) {
             var cluster = formedWith(3, 4);
-            for (int i = 0; i < 3; i++) cluster.member(i).disk().forceTakes(20 * MILLI, 20 * MILLI);
+            for (int i = 0; i < 3; i++) cluster.member(i).disk().fsyncTakes(20 * MILLI, 20 * MILLI);
             cluster.member(3).start();
             cluster.run(delay * 10L * MILLI);
             var left = new ArrayList<Optional<NodeId>>();
             for (int i = 0; i < 3; i++) left.add(Optional.of(cluster.member(i).id()));
             left.add(Optional.empty());
-            for (int i = 0; i < 3; i++) cluster.member(i).hear(left);
+            for (int i = 0; i < 3; i++) cluster.member(i).receive(left);
             cluster.member(3).node.kill();
             cluster.sendSafely(cluster.leader(), 5);
         }
@@ -163,7 +163,7 @@ final class VoterChangeTest {
         cluster.await("all in sync", () -> cluster.isInSync(cluster.leader()));
         int leader = cluster.leader();
         var old = cluster.member((leader + 1) % 3);
-        for (int i = 3; i < 5; i++) cluster.member(i).disk().forceTakes(250 * MILLI, 250 * MILLI);
+        for (int i = 3; i < 5; i++) cluster.member(i).disk().fsyncTakes(250 * MILLI, 250 * MILLI);
         cluster.onlyVotersKeepIt = true;
         cluster.wantVoters(leader, 3, 4);
         cluster.await("no copy there", 20 * SECOND, () -> old.view().end() == 0);

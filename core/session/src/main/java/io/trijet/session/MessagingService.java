@@ -136,7 +136,7 @@ public final class MessagingService implements CallService {
     }
 
     private Optional<Status> denial(Call call, List<RequiredAccess> needed) {
-        return access.refusal(
+        return access.rejection(
                         call.caller().principal().proof(),
                         needed,
                         call.method().name(),

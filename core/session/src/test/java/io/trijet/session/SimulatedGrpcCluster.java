@@ -171,7 +171,7 @@ final class SimulatedGrpcCluster {
         node(node)
                 .broker
                 .handle(
-                        RequestRouter.question(code, fields, body),
+                        RequestRouter.requestFrame(code, fields, body),
                         new InternalConnection(new Address("10.0.1.1", 1), Limits.DEFAULT, answers::add));
         await(() -> !answers.isEmpty());
         return answers.getFirst().orElseThrow();

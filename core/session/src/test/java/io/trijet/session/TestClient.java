@@ -33,7 +33,7 @@ import io.trijet.grpc.wire.Subscription;
 import io.trijet.grpc.wire.SystemProperties;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.session.call.Caller;
-import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class TestClient {
 
     private final SimulatedGrpcCluster cluster;
     private final int node;
-    private final ClientConnection connection;
+    private final GrpcClientConnection connection;
     private final Caller caller;
     private final List<RecordedCall> streams = new ArrayList<>();
     private int sent;
@@ -62,7 +62,7 @@ final class TestClient {
     TestClient(SimulatedGrpcCluster cluster, int node, Map<String, String> headers) {
         this.cluster = cluster;
         this.node = node;
-        connection = new ClientConnection(new Address("10.0.1.1", cluster.nextPort()), false);
+        connection = new GrpcClientConnection(new Address("10.0.1.1", cluster.nextPort()), false);
         caller = Caller.of(connection, name -> headers.getOrDefault(name, ""));
     }
 

@@ -8,10 +8,8 @@ public enum BrokerMetric implements Metric {
     MESSAGES_IN(Unit.COUNT, "Messages stored for producers."),
     MESSAGE_BYTES_IN(Unit.BYTES, "Log bytes of produced messages."),
     SENDS_REFUSED(Unit.COUNT, "Sends rejected by a rule."),
-    OFFSETS_DISTRUSTED(
-            Unit.COUNT, "Pulls and commits whose offset may include messages lost in a forced recovery."),
-    SENDS_REFUSED_TRANSACTIONAL(
-            Unit.COUNT, "Transactional messages rejected: too many pending, delayed, or batched."),
+    OFFSETS_DISTRUSTED(Unit.COUNT, "Pulls and commits whose offset may include messages lost in a forced recovery."),
+    SENDS_REFUSED_TRANSACTIONAL(Unit.COUNT, "Transactional messages rejected: too many pending, delayed, or batched."),
     SENDS_REFUSED_DELAYED(Unit.COUNT, "Delayed messages rejected: too far ahead, too many, or batched."),
     SENDS_REFUSED_PRIORITY(Unit.COUNT, "Batches rejected: a message's priority belongs to another queue."),
     SENDS_REFUSED_LITE_TOPIC(Unit.COUNT, "Messages rejected: lite topics are unsupported."),
@@ -27,18 +25,14 @@ public enum BrokerMetric implements Metric {
     PULLS_WAITING(Kind.GAUGE, Unit.COUNT, "Pulls waiting for messages."),
     PULLS_REFUSED(Unit.COUNT, "Pulls rejected by a rule."),
     PULLS_TOO_MANY(Unit.COUNT, "Pulls rejected: too many waiting."),
-    POPPED_INVISIBLE(
-            Kind.GAUGE, Unit.COUNT, "Unacknowledged popped messages on broker names led here."),
+    POPPED_INVISIBLE(Kind.GAUGE, Unit.COUNT, "Unacknowledged popped messages on broker names led here."),
     POP_RENEWALS(Unit.COUNT, "Invisibility renewals for version 5 push consumers."),
-    POP_RELEASED(
-            Unit.COUNT,
-            "Popped messages released early: their version 5 consumer left or never received them."),
+    POP_RELEASED(Unit.COUNT, "Popped messages released early: their version 5 consumer left or never received them."),
     POP_SKIPPED(Unit.COUNT, "Messages that POP filters skipped."),
     POPPED_GONE(Unit.COUNT, "Popped messages deleted by retention before acknowledgement."),
     MESSAGES_SENT_BACK(Unit.COUNT, "Failed messages stored for retry."),
     MESSAGES_DEAD(Unit.COUNT, "Messages dead-lettered after too many failures."),
-    TRANSACTIONS_PENDING(
-            Kind.GAUGE, Unit.COUNT, "Undecided half messages on broker names led here."),
+    TRANSACTIONS_PENDING(Kind.GAUGE, Unit.COUNT, "Undecided half messages on broker names led here."),
     TRANSACTIONS_COMMITTED(Unit.COUNT, "Transactions committed."),
     TRANSACTIONS_ROLLED_BACK(Unit.COUNT, "Transactions rolled back."),
     TRANSACTIONS_UNDECIDED(Unit.COUNT, "Half messages moved to TRANS_CHECK_MAX_TIME_TOPIC after the last check."),
@@ -49,12 +43,8 @@ public enum BrokerMetric implements Metric {
     DELAYED_DELIVERED(Unit.COUNT, "Delayed messages delivered."),
     DELAYED_RECALLED(Unit.COUNT, "Delayed messages recalled."),
     DELAYED_COPIED(Unit.COUNT, "Pending delayed messages rewritten to free old segments."),
-    DELAYED_PENDING(
-            Kind.GAUGE, Unit.COUNT, "Pending delayed messages on broker names led here."),
-    DELAYED_LATENESS(
-            Kind.GAUGE,
-            Unit.NANOS,
-            "Time the next delayed message is overdue, summed over broker names."),
+    DELAYED_PENDING(Kind.GAUGE, Unit.COUNT, "Pending delayed messages on broker names led here."),
+    DELAYED_LATENESS(Kind.GAUGE, Unit.NANOS, "Time the next delayed message is overdue, summed over broker names."),
     CLIENTS(Kind.GAUGE, Unit.COUNT, "Registered clients."),
     CLIENTS_NOT_TOLD(Unit.COUNT, "Client registrations too large to propagate."),
     CLIENTS_EXPIRED(Unit.COUNT, "Clients expired for missing heartbeats."),

@@ -32,8 +32,8 @@ public final class CommitLog implements Log {
     private final MappedReads reads;
     private final LogTail tail;
     private final PageCacheRelease cacheRelease;
-    private final PersistRounds rounds;
-    private final TailCut tailCut;
+    private final FsyncRounds rounds;
+    private final LogTruncation tailCut;
     private final LogReset reset;
     private final LogDamage damage;
     private final OlderReads older = new OlderReads();
@@ -64,9 +64,9 @@ public final class CommitLog implements Log {
         if (reset.finish()) context.meter().add(StorageMetric.UNFINISHED_RESETS_REPEATED, 1);
         var recovered = new Recovery(context, disk, config, history, mark, notes).run(policy);
         this.segments = recovered.segments();
-        this.tailCut = new TailCut(context, config.diverged(), disk, segments, mark);
+        this.tailCut = new LogTruncation(context, config.diverged(), disk, segments, mark);
         this.reads = new MappedReads(segments, recovered.end().position());
-        this.rounds = new PersistRounds(context, segments, recovered.end(), new Persisting());
+        this.rounds = new FsyncRounds(context, segments, recovered.end(), new Persisting());
         this.cacheRelease = new PageCacheRelease(
                 segments, config.cacheBytes(), recovered.end().position());
         var files = new LogFiles(segments, history, rounds, reads);
@@ -94,7 +94,8 @@ public final class CommitLog implements Log {
         var base = history.base();
         boolean foreign = base.position() == 0 && base.chain() != identity.chainSeed();
         if (foreign)
-            throw new IOException("this log belongs to another cluster or broker name, not to broker name " + identity.shard() + " of cluster " + identity.clusterId());
+            throw new IOException("this log belongs to another cluster or broker name, not to broker name "
+                    + identity.shard() + " of cluster " + identity.clusterId());
         var mark = DurableMark.open(context, history, config.markInterval().toNanos());
         try {
             var log = new CommitLog(context, config, history, mark, policy);
@@ -197,13 +198,13 @@ public final class CommitLog implements Log {
 
     @Override
     public long append(RecordKind kind, long term, int payloadBytes, Payload payload) throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         return tail.append(kind, term, payloadBytes, payload);
     }
 
     @Override
     public long appendCopy(MemorySegment records) throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         return tail.appendCopy(records);
     }
 
@@ -224,7 +225,7 @@ public final class CommitLog implements Log {
 
     @Override
     public void write() throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         tail.write();
     }
 
@@ -232,11 +233,11 @@ public final class CommitLog implements Log {
 
     @Override
     public void persist() throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         tail.persist();
     }
 
-    private final class Persisting implements PersistRounds.Outcome {
+    private final class Persisting implements FsyncRounds.Outcome {
         @Override
         public void reached(LogPoint point) {
             long generation = rounds.generation();
@@ -271,7 +272,7 @@ public final class CommitLog implements Log {
     // ---- failure
 
     /// Called first in every change.
-    private void refuseAfterFailure() throws IOException {
+    private void rejectAfterFailure() throws IOException {
         assert context.lane().isCurrent() : "modified outside of its lane";
         if (failure != null)
             throw new IOException(
@@ -342,7 +343,7 @@ public final class CommitLog implements Log {
 
     @Override
     public void deleteBelow(long position) throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         long start = startAfterDeleting(position);
         if (start == startPosition() || !restartPoint.hasRoomForHistory()) return;
         begin(pointAt(start));
@@ -350,7 +351,7 @@ public final class CommitLog implements Log {
 
     @Override
     public boolean beginAt(LogPoint first) throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         boolean isHeld = first.position() > startPosition() && first.position() < persistedEnd();
         if (!isHeld || isContradicted(first)) return false;
         begin(first);
@@ -382,7 +383,7 @@ public final class CommitLog implements Log {
 
     @Override
     public void resetTo(LogPoint previous) throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         damage.cutTo(0);
         rounds.cutTo(previous, true);
         try {
@@ -474,7 +475,7 @@ public final class CommitLog implements Log {
 
     @Override
     public boolean repair(CorruptRange corruptRange, MemorySegment records) throws IOException {
-        refuseAfterFailure();
+        rejectAfterFailure();
         try {
             return damage.ranges().repair(corruptRange, records);
         } catch (IOException e) {
@@ -525,8 +526,8 @@ public final class CommitLog implements Log {
     private void closeDurably() throws IOException {
         tail.write();
         for (var segment : segments.list())
-            if (segment.forced() < Math.min(segment.end(), end()))
-                segment.file().force();
+            if (segment.fsynced() < Math.min(segment.end(), end()))
+                segment.file().fsync();
         // An fsync in progress may still fail, so only what is known to be durable counts. The next start
         // checks the rest.
         restartPoint.endAt(rounds.isIdle() ? lastPoint() : rounds.persisted());

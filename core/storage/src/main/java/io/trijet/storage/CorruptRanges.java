@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ final class CorruptRanges {
                 corruptRange.before().position(), corruptRange.after().position()));
         var touched = write(corruptRange, records);
         isRepairing = true;
-        new RepairForces(corruptRange, touched.size()).force(touched);
+        new RepairFsyncs(corruptRange, touched.size()).fsync(touched);
         return true;
     }
 
@@ -101,19 +101,19 @@ final class CorruptRanges {
     }
 
     /// Waits for the fsyncs of the files that a repair has written.
-    private final class RepairForces implements Forced {
+    private final class RepairFsyncs implements Fsynced {
         private final CorruptRange corruptRange;
         private final List<OpenSegment> held = new ArrayList<>();
         private int waiting;
 
-        RepairForces(CorruptRange corruptRange, int waiting) {
+        RepairFsyncs(CorruptRange corruptRange, int waiting) {
             this.corruptRange = corruptRange;
             this.waiting = waiting;
         }
 
-        void force(List<Segment> touched) throws IOException {
+        void fsync(List<Segment> touched) throws IOException {
             for (var segment : touched) held.add(segment.hold());
-            for (var file : held) file.file().force(context.lane(), this);
+            for (var file : held) file.file().fsync(context.lane(), this);
         }
 
         private void releaseFiles() {

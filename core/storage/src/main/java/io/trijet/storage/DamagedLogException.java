@@ -10,7 +10,10 @@ public final class DamagedLogException extends IOException {
     private final long position;
 
     public DamagedLogException(String file, long position, String what) {
-        super("the log is damaged at position " + position + " in " + file + ": " + what + ". Nothing was changed, and no other node has a replica. Keep this directory:" + " 'trijet log messages' prints the messages before the damage. Restore a backup into another" + " directory, and resend the messages that it lacks: see recovery.md in the documentation");
+        super("the log is damaged at position " + position + " in " + file + ": " + what
+                + ". Nothing was changed, and no other node has a replica. Keep this directory:"
+                + " 'trijet log messages' prints the messages before the damage. Restore a backup into another"
+                + " directory, and resend the messages that it lacks: see recovery.md in the documentation");
         this.position = position;
     }
 

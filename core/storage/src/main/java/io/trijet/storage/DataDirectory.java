@@ -41,8 +41,9 @@ public final class DataDirectory {
 
     /// What to do about a directory that its node cannot use. True in every mode, and whatever the others are like:
     /// nothing is lost by it.
-    public static final String REPLACEMENT =
-            "Delete nothing. If the other nodes are running and have a leader," + " move this data directory aside, run 'trijet format' and start the node:" + " it replicates their data. Otherwise keep the directory," + " and see recovery.md in the documentation";
+    public static final String REPLACEMENT = "Delete nothing. If the other nodes are running and have a leader,"
+            + " move this data directory aside, run 'trijet format' and start the node:"
+            + " it replicates their data. Otherwise keep the directory," + " and see recovery.md in the documentation";
 
     private DataDirectory() {}
 
@@ -56,7 +57,8 @@ public final class DataDirectory {
         // Checked first, because another format may have another checksum.
         String format = values.getOrDefault("format", "");
         if (format.matches("[0-9]+") && !format.equals(String.valueOf(FORMAT)))
-            throw new IOException("the data directory has format " + format + ", but this version reads format " + FORMAT + ": start the version that wrote it");
+            throw new IOException("the data directory has format " + format + ", but this version reads format "
+                    + FORMAT + ": start the version that wrote it");
         boolean sound = last >= 0 && values.getOrDefault("checksum", "").equals(checksum(text.substring(0, last)));
         if (!sound) throw new IOException("the file VERSION in the data directory is damaged. " + REPLACEMENT);
         try {
@@ -69,9 +71,7 @@ public final class DataDirectory {
                     shards(values)));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "the file VERSION in the data directory is invalid (" + e.getMessage() + "). "
-                            + REPLACEMENT,
-                    e);
+                    "the file VERSION in the data directory is invalid (" + e.getMessage() + "). " + REPLACEMENT, e);
         }
     }
 
@@ -104,7 +104,7 @@ public final class DataDirectory {
     public static void forget(Disk root) throws IOException {
         if (!root.exists(VERSION)) return;
         root.delete(VERSION);
-        root.forceNames();
+        root.fsyncNames();
     }
 
     /// The same identity of a directory that now has these shards, of which it had the first ones. Durable on
@@ -132,7 +132,8 @@ public final class DataDirectory {
     public static Identity take(Disk root, Identity expected, Collection<String> added, String holder)
             throws IOException {
         if (!root.lock(LOCK, holder)) {
-            throw new IOException("the data directory is in use by another process (" + holderOf(root) + "): stop that process first, or give this node its own directory");
+            throw new IOException("the data directory is in use by another process (" + holderOf(root)
+                    + "): stop that process first, or give this node its own directory");
         }
         var found = identity(root)
                 .orElseThrow(
@@ -171,7 +172,9 @@ public final class DataDirectory {
 
     private static void compare(String what, String found, String expected, String hint) throws IOException {
         if (found.equals(expected)) return;
-        throw new IOException("the data directory was formatted for " + what + " " + found + ", but this node is configured for " + expected + hint + ": use another directory, the previous configuration, or --fresh to start over without this data");
+        throw new IOException("the data directory was formatted for " + what + " " + found
+                + ", but this node is configured for " + expected + hint
+                + ": use another directory, the previous configuration, or --fresh to start over without this data");
     }
 
     /// The directory of one shard's log, indexes and checkpoints.

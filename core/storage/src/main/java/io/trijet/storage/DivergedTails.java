@@ -51,9 +51,9 @@ final class DivergedTails {
         try (var file = disk.create(name, HEADER_BYTES + length)) {
             int contentCrc = copy(source, point.position(), end, file);
             file.write(0, header(point, length, context.clock().wallMillis(), contentCrc));
-            file.force();
+            file.fsync();
         }
-        disk.forceNames();
+        disk.fsyncNames();
         LOG.warn("saved a truncated tail file={}/{} from={} bytes={}", DIRECTORY, name, point, length);
         dropOldest(context, limits, name);
     }
@@ -72,7 +72,8 @@ final class DivergedTails {
             if (bytes <= limits.bytes() && count <= limits.count()) break;
             long size = size(disk, kept.file());
             LOG.warn(
-                    "deleting a truncated tail file={}/{} from={} bytes={}" + " why=\"over diverged-bytes={} or diverged-count={}\"",
+                    "deleting a truncated tail file={}/{} from={} bytes={}"
+                            + " why=\"over diverged-bytes={} or diverged-count={}\"",
                     DIRECTORY,
                     kept.file(),
                     kept.from(),
@@ -84,7 +85,7 @@ final class DivergedTails {
             bytes -= size;
             count--;
         }
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     private static long size(Disk disk, String name) throws IOException {

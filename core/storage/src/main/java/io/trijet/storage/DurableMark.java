@@ -3,7 +3,7 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -70,7 +70,7 @@ final class DurableMark implements AutoCloseable {
     private @Nullable LogPoint waiting;
     /// Fires when the written slot must be fsynced; null if nothing is pending.
     private @Nullable Timer timer;
-    private boolean forcing;
+    private boolean fsyncing;
     private boolean closed;
 
     private DurableMark(
@@ -101,7 +101,8 @@ final class DurableMark implements AutoCloseable {
         var best = best(slots);
         if (best < 0) {
             file.close();
-            throw new IOException("both slots of " + NAME + " are damaged: the durable end of the log is unknown. " + DataDirectory.REPLACEMENT);
+            throw new IOException("both slots of " + NAME + " are damaged: the durable end of the log is unknown. "
+                    + DataDirectory.REPLACEMENT);
         }
         // An earlier process may have exited before it fsynced its last write, or because that fsync failed.
         // This process's decisions must still hold after a power failure.
@@ -119,13 +120,13 @@ final class DurableMark implements AutoCloseable {
         var bytes = MemorySegment.ofArray(new byte[SLOT_DISTANCE]);
         file.read((long) index * SLOT_DISTANCE, bytes);
         file.write((long) index * SLOT_DISTANCE, bytes);
-        file.force();
+        file.fsync();
     }
 
     /// Writes the whole page, because a part of an unreadable page cannot be written.
     private static void clear(DiskFile file, int index) throws IOException {
         file.write((long) index * SLOT_DISTANCE, MemorySegment.ofArray(new byte[SLOT_DISTANCE]));
-        file.force();
+        file.fsync();
     }
 
     /// The stored position, for inspection; empty if both slots are damaged.
@@ -236,12 +237,12 @@ final class DurableMark implements AutoCloseable {
     /// older, but never too high.
     void moveTo(LogPoint next) throws IOException {
         assert next.position() >= point.position() : next + " below " + point;
-        if (forcing) {
+        if (fsyncing) {
             waiting = next;
             return;
         }
         write(next);
-        if (timer == null) timer = context.lane().at(context.clock().nanos() + intervalNanos, this::force);
+        if (timer == null) timer = context.lane().at(context.clock().nanos() + intervalNanos, this::fsync);
     }
 
     /// The log now ends at `end`: on return the mark is no higher, and no pending fsync will raise it above that.
@@ -255,9 +256,9 @@ final class DurableMark implements AutoCloseable {
         waiting = null;
         if (timer != null) timer.cancel();
         timer = null;
-        if (forcing) slot = 1 - slot;
+        if (fsyncing) slot = 1 - slot;
         write(next);
-        file.force();
+        file.fsync();
         slot = 1 - slot;
     }
 
@@ -267,23 +268,23 @@ final class DurableMark implements AutoCloseable {
         file.write((long) slot * SLOT_DISTANCE, scratch.asSlice(0, YOUNG_FROM + scratch.get(INT, YOUNG_BYTES)));
     }
 
-    private void force() {
+    private void fsync() {
         timer = null;
-        forcing = true;
-        long forcedSequence = sequence;
-        var forced = Forced.then(
+        fsyncing = true;
+        long fsyncedSequence = sequence;
+        var fsynced = Fsynced.then(
                 () -> {
-                    forcing = false;
-                    if (!closed) rest(forcedSequence);
+                    fsyncing = false;
+                    if (!closed) rest(fsyncedSequence);
                 },
                 why -> {
                     if (!closed) failed.accept(why);
                 });
-        file.force(context.lane(), forced);
+        file.fsync(context.lane(), fsynced);
     }
 
-    private void rest(long forcedSequence) throws IOException {
-        if (forcedSequence == sequence) slot = 1 - slot;
+    private void rest(long fsyncedSequence) throws IOException {
+        if (fsyncedSequence == sequence) slot = 1 - slot;
         var next = waiting;
         waiting = null;
         if (next != null) moveTo(next);

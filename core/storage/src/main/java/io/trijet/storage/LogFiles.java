@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 
 /// Read access to the durable part of an open log in its files, for the scrubber and repair. Owned by the
 /// log's lane.
-record LogFiles(Segments segments, LogHistory history, PersistRounds rounds, MappedReads reads) {
+record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, MappedReads reads) {
     LogPoint base() {
         return history.base();
     }

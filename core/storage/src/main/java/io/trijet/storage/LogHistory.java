@@ -59,11 +59,13 @@ final class LogHistory {
 
     private static ByteBuffer read(StoredValue stored) throws IOException {
         var bytes = stored.read()
-                .orElseThrow(() -> new IOException("file " + NAME + " does not exist: this directory was never formatted"));
+                .orElseThrow(
+                        () -> new IOException("file " + NAME + " does not exist: this directory was never formatted"));
         var in = ByteBuffer.wrap(bytes);
         int format = in.getInt();
         if (format != FORMAT)
-            throw new IOException("file " + NAME + " has format " + format + ", but this version reads format " + FORMAT);
+            throw new IOException(
+                    "file " + NAME + " has format " + format + ", but this version reads format " + FORMAT);
         return in;
     }
 

@@ -29,7 +29,7 @@ final class LogReset {
         var point = notes.reset();
         if (point.isEmpty()) return false;
         for (long start : SegmentFiles.starts(disk).reversed()) disk.delete(Segment.name(start));
-        disk.forceNames();
+        disk.fsyncNames();
         history.resetTo(point.get());
         history.save();
         mark.setDurably(point.get());

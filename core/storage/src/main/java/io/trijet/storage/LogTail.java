@@ -167,7 +167,7 @@ final class LogTail implements AutoCloseable {
     /// Writes everything, and starts an fsync.
     void persist() throws IOException {
         write();
-        preallocator.forced(files.rounds().ask(lastPoint()));
+        preallocator.fsynced(files.rounds().ask(lastPoint()));
     }
 
     @Override

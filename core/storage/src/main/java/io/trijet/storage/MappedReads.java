@@ -23,7 +23,7 @@ final class MappedReads {
     /// Smaller messages are copied on their way to a socket anyway.
     private static final int LENT_FROM_BYTES = 1 << 13;
 
-    private static final int MOST_PIECE_BYTES = 1 << 20;
+    private static final int MAX_PIECE_BYTES = 1 << 20;
     private static final String UNREADABLE = "the disk cannot read it";
     private static final LogView NOTHING = new View(MemorySegment.ofArray(new byte[0]), () -> {});
 
@@ -130,7 +130,7 @@ final class MappedReads {
     }
 
     private MemorySegment piece(long likelyBytes) {
-        return buffers.take(Math.clamp(RecordLayout.aligned(likelyBytes), RecordLayout.HEADER_BYTES, MOST_PIECE_BYTES));
+        return buffers.take(Math.clamp(RecordLayout.aligned(likelyBytes), RecordLayout.HEADER_BYTES, MAX_PIECE_BYTES));
     }
 
     private static LogView lend(Segment segment, long record, long position, int length) throws CorruptRecordException {

@@ -9,7 +9,7 @@ import java.io.IOException;
 /// Pages that are read again later are cached again, and left to the kernel. Owned by the log's lane.
 final class PageCacheRelease {
     /// Largest step: a multiple of every page size, with few system calls.
-    private static final long MOST_STEP_BYTES = 4 << 20;
+    private static final long MAX_STEP_BYTES = 4 << 20;
 
     private final Segments segments;
     private final long cacheBytes;
@@ -20,7 +20,7 @@ final class PageCacheRelease {
     PageCacheRelease(Segments segments, long cacheBytes, long end) {
         this.segments = segments;
         this.cacheBytes = cacheBytes;
-        this.stepBytes = Math.min(MOST_STEP_BYTES, segments.segmentBytes());
+        this.stepBytes = Math.min(MAX_STEP_BYTES, segments.segmentBytes());
         this.next = stepOf(end);
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class ReadBuffers {
     private static final int STEP_BYTES = 1 << 16;
     /// Enough for the largest message allowed by default. Larger buffers are not kept.
-    private static final int MOST_KEPT_BYTES = 8 << 20;
+    private static final int MAX_KEPT_BYTES = 8 << 20;
 
     private final ConcurrentLinkedQueue<MemorySegment> free = new ConcurrentLinkedQueue<>();
 
@@ -21,6 +21,6 @@ final class ReadBuffers {
     }
 
     void giveBack(MemorySegment buffer) {
-        if (buffer.byteSize() <= MOST_KEPT_BYTES) free.add(buffer);
+        if (buffer.byteSize() <= MAX_KEPT_BYTES) free.add(buffer);
     }
 }

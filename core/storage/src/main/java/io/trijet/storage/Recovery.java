@@ -90,7 +90,8 @@ final class Recovery {
     static void checkNames(Disk disk, long segmentBytes) throws IOException {
         for (long start : SegmentFiles.starts(disk))
             if (start % segmentBytes != 0)
-                throw new IOException("file log/" + Segment.name(start) + " is not aligned to the segment size of " + segmentBytes + " bytes: was this directory formatted with a different segment size?");
+                throw new IOException("file log/" + Segment.name(start) + " is not aligned to the segment size of "
+                        + segmentBytes + " bytes: was this directory formatted with a different segment size?");
     }
 
     /// Retention stores the new start before it deletes files, so a crash may leave some of them.
@@ -101,7 +102,7 @@ final class Recovery {
             disk.delete(Segment.name(start));
             changed = true;
         }
-        if (changed) disk.forceNames();
+        if (changed) disk.fsyncNames();
     }
 
     private Optional<Found> findDamage() throws IOException {
@@ -166,13 +167,14 @@ final class Recovery {
         var once = mark.point();
         String file = "log/" + Segment.name(files().segmentStart(good.position()));
         context.meter().add(StorageMetric.DAMAGED_RECORDS_FOUND, 1);
-        var refusal = new DamagedLogException(file, good.position(), found.why());
-        if (policy == DamagePolicy.REFUSE) throw refusal;
+        var rejection = new DamagedLogException(file, good.position(), found.why());
+        if (policy == DamagePolicy.REFUSE) throw rejection;
         long bytes = once.position() - good.position();
         if (context.disk().usableBytes() < 2 * bytes)
             throw new IOException(
-                    "not enough disk space to save " + bytes + " damaged bytes in diverged/: free some space outside this directory",
-                    refusal);
+                    "not enough disk space to save " + bytes
+                            + " damaged bytes in diverged/: free some space outside this directory",
+                    rejection);
         LOG.error("log damaged, will be refetched file={} from={} until={} why={}", file, good, once, found.why());
         long wanted = Math.min(once.position(), notes.unrepairable().orElse(Long.MAX_VALUE));
         notes.damaged(new LostRange(good.position(), Math.max(good.position(), wanted)));
@@ -194,7 +196,7 @@ final class Recovery {
             long bytes = Math.min(available, SectorSalvage.pageEnd(position + RecordLayout.HEADER_BYTES) - position);
             try (var file = disk.open(Segment.name(files.segmentStart(position)))) {
                 file.write(position % config.segmentBytes(), MemorySegment.ofArray(new byte[(int) bytes]));
-                file.force();
+                file.fsync();
             }
         }
     }
@@ -218,7 +220,7 @@ final class Recovery {
                 changed = true;
             }
         }
-        if (changed) disk.forceNames();
+        if (changed) disk.fsyncNames();
         return found;
     }
 
@@ -251,7 +253,7 @@ final class Recovery {
         try (var file = disk.open(name)) {
             if (file.size() >= config.segmentBytes()) return;
             file.write(config.segmentBytes() - 1, MemorySegment.ofArray(new byte[1]));
-            file.force();
+            file.fsync();
         }
     }
 
@@ -282,9 +284,9 @@ final class Recovery {
                 segment.write(at, part);
                 at += part.byteSize();
             }
-            segment.file().force();
+            segment.file().fsync();
         }
-        disk.forceNames();
+        disk.fsyncNames();
         context.meter().add(StorageMetric.RECOVERED_BYTES, end - from);
     }
 
@@ -309,7 +311,7 @@ final class Recovery {
             }
             at += bytes;
         }
-        if (wiped) segment.file().force();
+        if (wiped) segment.file().fsync();
         return wiped;
     }
 

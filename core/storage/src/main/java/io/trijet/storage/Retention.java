@@ -12,8 +12,8 @@ public final class Retention {
     /// - `keep`: a segment is deleted once its youngest byte is older.
     /// - `maxBytes`: the log is kept below this size, all but the segment being written.
     /// - `earlyPercent`: with the disk this full, the oldest segment may be deleted whatever its age.
-    /// - `refusePercent`: the disk usage at which sends are rejected.
-    public record Limits(Duration keep, long maxBytes, int earlyPercent, int refusePercent) {
+    /// - `rejectPercent`: the disk usage at which sends are rejected.
+    public record Limits(Duration keep, long maxBytes, int earlyPercent, int rejectPercent) {
         public static final Limits DEFAULT = new Limits(Duration.ofDays(3), Long.MAX_VALUE, 85, 95);
 
         public Limits {
@@ -23,9 +23,9 @@ public final class Retention {
             if (earlyPercent < 1 || earlyPercent > 100)
                 throw new IllegalArgumentException(
                         "the disk usage for early deletion must be 1 to 100 %, was " + earlyPercent);
-            if (refusePercent < earlyPercent || refusePercent > 100)
-                throw new IllegalArgumentException(
-                        "the disk usage at which sends are rejected must be " + earlyPercent + " to 100 %, was " + refusePercent);
+            if (rejectPercent < earlyPercent || rejectPercent > 100)
+                throw new IllegalArgumentException("the disk usage at which sends are rejected must be " + earlyPercent
+                        + " to 100 %, was " + rejectPercent);
         }
     }
 
@@ -41,7 +41,7 @@ public final class Retention {
     /// Judges a disk by its size and free space.
     public static Fullness fullness(Limits limits, long totalBytes, long usableBytes) {
         double usedPercent = totalBytes <= 0 ? 100 : 100.0 * (totalBytes - usableBytes) / totalBytes;
-        if (usedPercent >= limits.refusePercent()) return Fullness.FULL;
+        if (usedPercent >= limits.rejectPercent()) return Fullness.FULL;
         return usedPercent >= limits.earlyPercent() ? Fullness.TIGHT : Fullness.ROOMY;
     }
 

@@ -33,7 +33,7 @@ final class Scrubber {
     private static final int REST_PER_READ = 20;
 
     /// Longest pause after a slow read.
-    private static final long MOST_REST_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MAX_REST_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -188,7 +188,7 @@ final class Scrubber {
     /// The pause after a step that began at `begunNanos`: longer than `pacedNanos` if the step was slow.
     private long pause(long begunNanos, long pacedNanos) {
         long took = context.clock().nanos() - begunNanos;
-        return Math.max(pacedNanos, Math.min(took * REST_PER_READ, MOST_REST_NANOS));
+        return Math.max(pacedNanos, Math.min(took * REST_PER_READ, MAX_REST_NANOS));
     }
 
     private @Nullable CorruptRangeFinder begin(long now) {

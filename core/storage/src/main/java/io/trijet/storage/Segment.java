@@ -2,7 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -19,8 +19,8 @@ final class Segment {
 
     /// Null while closed.
     private @Nullable OpenSegment open;
-    private long forceAsked;
-    private long forced;
+    private long fsyncAsked;
+    private long fsynced;
     private boolean retired;
 
     /// Opens the file of a segment.
@@ -28,13 +28,13 @@ final class Segment {
         DiskFile open(Segment segment) throws IOException;
     }
 
-    /// `forced` is the position up to which the bytes are known to be durable.
-    Segment(long start, long size, Opener opener, long forced) {
+    /// `fsynced` is the position up to which the bytes are known to be durable.
+    Segment(long start, long size, Opener opener, long fsynced) {
         this.start = start;
         this.size = size;
         this.opener = opener;
-        this.forced = forced;
-        this.forceAsked = forced;
+        this.fsynced = fsynced;
+        this.fsyncAsked = fsynced;
     }
 
     /// The file's name: its first position in 20 digits, so that names sort like positions.
@@ -87,38 +87,38 @@ final class Segment {
     }
 
     /// True if no fsync has been requested yet for some bytes below `written`.
-    boolean needsForce(long written) {
-        return forceAsked < Math.min(written, end());
+    boolean needsFsync(long written) {
+        return fsyncAsked < Math.min(written, end());
     }
 
-    void force(long written, Lane lane, Forced whenForced) {
-        forceAsked = Math.min(written, end());
+    void fsync(long written, Lane lane, Fsynced whenFsynced) {
+        fsyncAsked = Math.min(written, end());
         try {
-            file().force(lane, whenForced);
+            file().fsync(lane, whenFsynced);
         } catch (IOException e) {
-            lane.post(() -> whenForced.failed(e));
+            lane.post(() -> whenFsynced.failed(e));
         }
     }
 
-    void forced(long position) {
-        forced = Math.max(forced, Math.min(position, end()));
+    void fsynced(long position) {
+        fsynced = Math.max(fsynced, Math.min(position, end()));
     }
 
     /// Everything below is durable.
-    long forced() {
-        return forced;
+    long fsynced() {
+        return fsynced;
     }
 
     /// Removes the bytes from `position` on. Earlier fsyncs covered them, so the next fsync must be requested
     /// again.
     void cutTo(long position) {
-        forced = Math.min(forced, position);
-        forceAsked = forced;
+        fsynced = Math.min(fsynced, position);
+        fsyncAsked = fsynced;
     }
 
     /// True if the segment is full and durable: only readers need it any more.
     boolean isSettled() {
-        return forced == end();
+        return fsynced == end();
     }
 
     /// Closes the file until it is needed again.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -24,7 +24,7 @@ final class SegmentPreallocator {
     private static final int MAX_CHUNK_BYTES = 1 << 20;
     private static final int MIN_CHUNK_BYTES = 1 << 18;
     /// From this fsync size on, preallocation hardly speeds up the fsync.
-    static final int LARGE_FORCE_BYTES = 1 << 17;
+    static final int LARGE_FSYNC_BYTES = 1 << 17;
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000;
     /// Off-heap, so that the kernel reads it without a copy.
     private static final MemorySegment ZEROS =
@@ -36,11 +36,11 @@ final class SegmentPreallocator {
     private final Consumer<IOException> failed;
 
     private long frontier;
-    private long forcedBytes;
-    private long forcedSegment = -1;
+    private long fsyncedBytes;
+    private long fsyncedSegment = -1;
     private long retryAtNanos = Long.MIN_VALUE;
     /// True once it was logged that the disk is too full to fill.
-    private boolean isTold;
+    private boolean isReported;
 
     SegmentPreallocator(StorageContext context, Segments segments, int aheadBytes, Consumer<IOException> failed) {
         this.context = context;
@@ -52,7 +52,7 @@ final class SegmentPreallocator {
     /// Everything after `position` must be filled again.
     void restartAt(long position) {
         frontier = position;
-        forcedSegment = -1;
+        fsyncedSegment = -1;
     }
 
     /// Up to here the log can be written without more disk space.
@@ -61,32 +61,32 @@ final class SegmentPreallocator {
     }
 
     /// An fsync of this many bytes began; 0 if none did.
-    void forced(long bytes) {
-        if (bytes > 0) forcedBytes = bytes;
+    void fsynced(long bytes) {
+        if (bytes > 0) fsyncedBytes = bytes;
     }
 
     /// The log was written up to `writtenEnd`, the last `bytes` of it just now: fills a share of the space
     /// ahead.
     void follow(long writtenEnd, long bytes) {
         frontier = Math.max(frontier, writtenEnd);
-        if (forcedBytes >= LARGE_FORCE_BYTES) return;
+        if (fsyncedBytes >= LARGE_FSYNC_BYTES) return;
         long missing = writtenEnd + aheadBytes - frontier;
         if (missing <= 0 || (missing < MIN_CHUNK_BYTES && missing < aheadBytes)) return;
         if (context.clock().nanos() < retryAtNanos) return;
         long share = Math.max(2 * bytes, MIN_CHUNK_BYTES);
         try {
             var segment = fill(Math.min(Math.min(missing, share), MAX_CHUNK_BYTES));
-            if (segment.start() >= writtenEnd) forceOnceHalfFilled(segment);
+            if (segment.start() >= writtenEnd) fsyncOnceHalfFilled(segment);
         } catch (IOException e) {
             failedToFill(e);
         }
     }
 
-    private void forceOnceHalfFilled(Segment segment) throws IOException {
+    private void fsyncOnceHalfFilled(Segment segment) throws IOException {
         boolean early = frontier - segment.start() < aheadBytes / 2;
-        if (early || forcedSegment == segment.start()) return;
-        forcedSegment = segment.start();
-        segment.file().force(context.lane(), Forced.then(() -> {}, why -> {
+        if (early || fsyncedSegment == segment.start()) return;
+        fsyncedSegment = segment.start();
+        segment.file().fsync(context.lane(), Fsynced.then(() -> {}, why -> {
             if (!segment.isRetired()) failed.accept(why);
         }));
     }
@@ -98,7 +98,7 @@ final class SegmentPreallocator {
         long room = Math.min(bytes, segment.end() - frontier);
         segment.write(frontier, ZEROS.asSlice(0, room));
         frontier += room;
-        isTold = false;
+        isReported = false;
         return segment;
     }
 
@@ -109,12 +109,9 @@ final class SegmentPreallocator {
 
     private void failedToFill(IOException why) {
         context.meter().add(StorageMetric.FILLS_FAILED, 1);
-        if (!isTold)
-            LOG.warn(
-                    "cannot preallocate log space, will retry later frontier={} why={}",
-                    frontier,
-                    why.toString());
-        isTold = true;
+        if (!isReported)
+            LOG.warn("cannot preallocate log space, will retry later frontier={} why={}", frontier, why.toString());
+        isReported = true;
         retryAtNanos = context.clock().nanos() + PAUSE_AFTER_FAILURE_NANOS;
     }
 }

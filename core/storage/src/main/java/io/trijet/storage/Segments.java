@@ -15,7 +15,7 @@ import java.util.Optional;
 /// changed.
 final class Segments {
     /// Above this number, a file is open only while it is being written or fsynced.
-    static final int MOST_OPEN = 64;
+    static final int MAX_OPEN = 64;
 
     private final Disk disk;
     private final long segmentBytes;
@@ -50,9 +50,9 @@ final class Segments {
         return List.of(all);
     }
 
-    /// Opens the existing file that begins at `start`; it is durable up to `forced`.
-    Segment open(long start, long forced) throws IOException {
-        return add(new Segment(start, segmentBytes, this::openFile, forced));
+    /// Opens the existing file that begins at `start`; it is durable up to `fsynced`.
+    Segment open(long start, long fsynced) throws IOException {
+        return add(new Segment(start, segmentBytes, this::openFile, fsynced));
     }
 
     /// Creates the next file, filled with zeros. Its name is durable on return, its size after its first fsync.
@@ -60,14 +60,14 @@ final class Segments {
         // A file of this name is left from a failed attempt and was never part of the log.
         disk.delete(Segment.name(start));
         disk.create(Segment.name(start), segmentBytes).close();
-        disk.forceNames();
+        disk.fsyncNames();
         return add(new Segment(start, segmentBytes, this::openFile, start));
     }
 
     /// If many files are open, closes another one that only readers may need.
     private DiskFile openFile(Segment segment) throws IOException {
         var file = disk.open(segment.name());
-        for (int left = open.size(); left > 0 && open.size() >= MOST_OPEN; left--) {
+        for (int left = open.size(); left > 0 && open.size() >= MAX_OPEN; left--) {
             var oldest = open.removeFirst();
             if (oldest.isSettled()) oldest.rest();
             else open.addLast(oldest);
@@ -93,7 +93,7 @@ final class Segments {
             delete(oldest);
             count++;
         }
-        if (count > 0) disk.forceNames();
+        if (count > 0) disk.fsyncNames();
         return count;
     }
 
@@ -106,7 +106,7 @@ final class Segments {
             delete(youngest);
             changed = true;
         }
-        if (changed) disk.forceNames();
+        if (changed) disk.fsyncNames();
     }
 
     private void delete(Segment segment) throws IOException {

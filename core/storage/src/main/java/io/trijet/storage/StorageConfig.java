@@ -37,12 +37,13 @@ public record StorageConfig(
             throw new IllegalArgumentException(
                     "segment-size must be a multiple of 512 from 1024 to 1073741824, was " + segmentBytes);
         if (maxRecordBytes < 64 || maxRecordBytes > segmentBytes - RecordLayout.HEADER_BYTES)
-            throw new IllegalArgumentException("the maximum record size must be 64 to " + (segmentBytes - RecordLayout.HEADER_BYTES) + ", was " + maxRecordBytes);
+            throw new IllegalArgumentException("the maximum record size must be 64 to "
+                    + (segmentBytes - RecordLayout.HEADER_BYTES) + ", was " + maxRecordBytes);
         if (batchBytes < 512)
             throw new IllegalArgumentException("a batch must have at least 512 bytes, was " + batchBytes);
         if (fillAheadBytes < 0 || fillAheadBytes > segmentBytes)
-            throw new IllegalArgumentException(
-                    "the preallocated bytes must be between 0 and segment-size " + segmentBytes + ", was " + fillAheadBytes);
+            throw new IllegalArgumentException("the preallocated bytes must be between 0 and segment-size "
+                    + segmentBytes + ", was " + fillAheadBytes);
         if (markInterval.isNegative() || markInterval.compareTo(Duration.ofSeconds(10)) > 0)
             throw new IllegalArgumentException("the durable mark interval must be 0 to 10 s, was " + markInterval);
         if (cacheBytes < 0) throw new IllegalArgumentException("cache-bytes must not be negative, was " + cacheBytes);

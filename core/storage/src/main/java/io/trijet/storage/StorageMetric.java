@@ -21,8 +21,7 @@ public enum StorageMetric implements Metric {
     FILLS_FAILED(Unit.COUNT, "Failed log preallocations."),
     MARK_SLOTS_IGNORED(Unit.COUNT, "Durable-mark slots with a bad checksum."),
     UNFINISHED_RESETS_REPEATED(Unit.COUNT, "Interrupted log resets completed at startup."),
-    INDEX_RUNS_DROPPED(
-            Unit.COUNT, "Index files dropped after corruption; rebuilt from the log."),
+    INDEX_RUNS_DROPPED(Unit.COUNT, "Index files dropped after corruption; rebuilt from the log."),
     INDEX_RUNS_MERGED(Unit.COUNT, "Index files merged."),
     INDEX_ENTRIES_IGNORED(Unit.COUNT, "Corrupt key index entries."),
     CHECKPOINTS_IGNORED(Unit.COUNT, "Corrupt or incomplete checkpoints."),
@@ -30,14 +29,11 @@ public enum StorageMetric implements Metric {
     KEPT_RECORDS_DAMAGED(Unit.COUNT, "Reads of corrupt records in kept/."),
     KEPT_FILES_DAMAGED(Kind.GAUGE, Unit.COUNT, "Corrupt files in kept/ awaiting repair."),
     KEPT_FILES_REPAIRED(Unit.COUNT, "Corrupt files in kept/ repaired."),
-    KEPT_PUT_OFF(
-            Unit.COUNT,
-            "Retention runs deferred: no space for kept messages."),
+    KEPT_PUT_OFF(Unit.COUNT, "Retention runs deferred: no space for kept messages."),
     KEPT_FILES_WRITTEN(Unit.COUNT, "Files written to kept/."),
     KEPT_BYTES(Kind.GAUGE, Unit.BYTES, "Size of kept/: messages retained longer than the log."),
     ARCHIVED_BYTES(Kind.GAUGE, Unit.BYTES, "Size of messages held only in the archive."),
-    ARCHIVED_FILES_REPLACED(
-            Unit.COUNT, "Kept-message files whose records left this disk after archiving."),
+    ARCHIVED_FILES_REPLACED(Unit.COUNT, "Kept-message files whose records left this disk after archiving."),
     ARCHIVE_BYTES_FETCHED(Unit.BYTES, "Bytes fetched from the archive."),
     ARCHIVE_READS_FAILED(Unit.COUNT, "Failed archive reads."),
     RECOVERED_BYTES(Unit.BYTES, "Bytes of complete records past the durable mark rewritten at startup."),

@@ -38,7 +38,8 @@ public final class StoredValue {
         long size = file.byteSize();
         if (size < HEADER_BYTES || file.get(INT, MARK) != MAGIC) throw bad("it has no header, size " + size);
         long length = file.get(INT, LENGTH);
-        if (length != size - HEADER_BYTES) throw bad("its header declares " + length + " bytes, but it has " + (size - HEADER_BYTES));
+        if (length != size - HEADER_BYTES)
+            throw bad("its header declares " + length + " bytes, but it has " + (size - HEADER_BYTES));
         int stored = file.get(INT, CRC);
         int computed = checksum(file);
         if (stored != computed) throw bad("its checksum does not match");
@@ -58,7 +59,7 @@ public final class StoredValue {
     /// Removes the value, durable on return.
     public void clear() throws IOException {
         disk.delete(name);
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     private static int checksum(MemorySegment file) {

@@ -8,6 +8,7 @@ public final class UnknownRecordException extends IOException {
     private static final long serialVersionUID = 1;
 
     public UnknownRecordException(long position, int kind) {
-        super("the record at position " + position + " has kind " + kind + ", which this version does not support: start the version that wrote it");
+        super("the record at position " + position + " has kind " + kind
+                + ", which this version does not support: start the version that wrote it");
     }
 }

@@ -70,11 +70,11 @@ final class ArchiveFixture implements KeptArchive.Listener {
     }
 
     /// Stores the next file, if one is due, and says so. The replica does not act on it yet.
-    boolean store(long mostBytes) throws IOException {
+    boolean store(long maxBytes) throws IOException {
         var stored = new ArrayList<Long>();
         var uploads = new ArrayList<KeptArchive.Upload>();
         long end = archived.isEmpty() ? 0 : archived.lastKey();
-        replica.fixture.on(() -> archive.next(mostBytes, end).ifPresent(upload -> {
+        replica.fixture.on(() -> archive.next(maxBytes, end).ifPresent(upload -> {
             uploads.add(upload);
             storage.put(
                     "object " + upload.from(), upload.content(), replica.fixture.lane(), new ObjectStorage.Answer<>() {

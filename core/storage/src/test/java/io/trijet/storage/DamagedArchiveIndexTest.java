@@ -5,8 +5,8 @@ import static io.trijet.storage.KeptFixture.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import io.trijet.storage.kept.OlderKeptFiles;
 import io.trijet.storage.record.CorruptRecordException;
@@ -95,13 +95,13 @@ final class DamagedArchiveIndexTest {
     @Test
     void a_damaged_index_is_not_sent_whole() throws IOException {
         files.rot(archiveFirst(), placesAt + 7, 3);
-        var answer = test.replica.give(new KeptAsk(KeptPoint.NOTHING, 1, -1, 0));
-        while (answer instanceof KeptAnswer.Piece piece) {
+        var answer = test.replica.give(new KeptFetchRequest(KeptPoint.NOTHING, 1, -1, 0));
+        while (answer instanceof KeptFetchResponse.Piece piece) {
             long next = piece.offset() + piece.bytes().byteSize();
             assertThat(next).isLessThan(piece.total());
-            answer = test.replica.give(new KeptAsk(KeptPoint.NOTHING, 1, piece.file(), next));
+            answer = test.replica.give(new KeptFetchRequest(KeptPoint.NOTHING, 1, piece.file(), next));
         }
-        assertThat(answer).isEqualTo(new KeptAnswer.Whole(0));
+        assertThat(answer).isEqualTo(new KeptFetchResponse.Whole(0));
     }
 
     /// No replica could read the index back from such an object.

@@ -45,20 +45,20 @@ final class DataDirectoryTest {
     @Test
     void data_of_something_else_is_refused_with_a_sentence() throws IOException {
         DataDirectory.format(disk, IDENTITY);
-        refused(
+        rejected(
                 new DataDirectory.Identity("ffff", "n0", 1, "sync", 4096, List.of("a", "b")),
                 "formatted for cluster id 4f1c");
-        refused(new DataDirectory.Identity("4f1c", "n1", 1, "sync", 4096, List.of("a", "b")), "formatted for node n0");
-        refused(
+        rejected(new DataDirectory.Identity("4f1c", "n1", 1, "sync", 4096, List.of("a", "b")), "formatted for node n0");
+        rejected(
                 new DataDirectory.Identity("4f1c", "n0", 1, "async", 4096, List.of("a", "b")),
                 "formatted for mode sync");
-        refused(
+        rejected(
                 new DataDirectory.Identity("4f1c", "n0", 1, "sync", 8192, List.of("a", "b")),
                 "formatted for segment size 4096");
-        refused(
+        rejected(
                 new DataDirectory.Identity("4f1c", "n0", 1, "sync", 4096, List.of("b", "a")),
                 "formatted for groups a,b");
-        refused(new DataDirectory.Identity("4f1c", "n0", 1, "sync", 4096, List.of("a")), "formatted for groups a,b");
+        rejected(new DataDirectory.Identity("4f1c", "n0", 1, "sync", 4096, List.of("a")), "formatted for groups a,b");
         disk.kill();
         var anyCluster = new DataDirectory.Identity("", "n0", 0, "sync", 4096, List.of("a", "b"));
         assertThat(DataDirectory.take(disk, anyCluster, "pid 1")).isEqualTo(IDENTITY);
@@ -68,7 +68,7 @@ final class DataDirectoryTest {
     void shards_that_came_later_may_be_missing_until_the_directory_has_them() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         var grown = new DataDirectory.Identity("4f1c", "n0", 0, "sync", 4096, List.of("a", "b", "c", "d"));
-        refused(grown, "'trijet broker add'");
+        rejected(grown, "'trijet broker add'");
         disk.kill();
         assertThatThrownBy(() -> DataDirectory.take(disk, grown, List.of("c"), "pid 1"))
                 .hasMessageContaining("formatted for groups a,b");
@@ -80,7 +80,7 @@ final class DataDirectoryTest {
         assertThat(DataDirectory.take(disk, grown, "pid 1").directoryId()).isEqualTo(IDENTITY.directoryId());
     }
 
-    private void refused(DataDirectory.Identity expected, String why) {
+    private void rejected(DataDirectory.Identity expected, String why) {
         disk.kill();
         assertThatThrownBy(() -> DataDirectory.take(disk, expected, "pid 1"))
                 .isInstanceOf(IOException.class)
@@ -96,7 +96,7 @@ final class DataDirectoryTest {
 
         var one = new DataDirectory.Identity("4f1c", "n0", 0, "sync", 4096, List.of("any"));
         assertThat(DataDirectory.take(disk, one, "pid 1").shards()).isEmpty();
-        refused(IDENTITY, "formatted for groups");
+        rejected(IDENTITY, "formatted for groups");
     }
 
     /// Found by fuzzing, which had the right checksum of a wrong text.

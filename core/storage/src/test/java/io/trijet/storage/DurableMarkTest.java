@@ -119,7 +119,7 @@ final class DurableMarkTest {
             var fixture = new LogFixture(seed);
             var mark = open(fixture);
             fixture.on(() -> mark.setDurably(at(8)));
-            fixture.root().faults().failForces(name -> name.endsWith(DurableMark.NAME), 1);
+            fixture.root().faults().failFsyncs(name -> name.endsWith(DurableMark.NAME), 1);
             assertThatThrownBy(() -> fixture.on(() -> mark.setDurably(at(16)))).isInstanceOf(IOException.class);
             fixture.kill();
             var point = reopen(fixture).point();

@@ -9,9 +9,9 @@ import io.trijet.storage.index.IndexConfig;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
 import io.trijet.storage.kept.KeptExchange;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptMessages;
 import io.trijet.storage.kept.KeptPoint;
 import io.trijet.storage.kept.KeyReader;
@@ -92,11 +92,11 @@ final class KeptFixture {
     }
 
     /// The kept messages that have a key, below the log's start, and from the record at `start` on.
-    List<Long> find(String key, int most, long start) throws IOException {
+    List<Long> find(String key, int max, long start) throws IOException {
         var found = new ArrayList<KeyIndex.Hit>();
-        var query = new KeyIndex.Query(KeyIndex.hash(key), most, 0, Long.MAX_VALUE, start);
+        var query = new KeyIndex.Query(KeyIndex.hash(key), max, 0, Long.MAX_VALUE, start);
         fixture.on(() -> {
-            for (long below = log.startPosition(); below > start && found.size() < most; )
+            for (long below = log.startPosition(); below > start && found.size() < max; )
                 below = kept.keys().find(query, below, found);
         });
         return found.stream().map(KeyIndex.Hit::storeMillis).toList();
@@ -151,7 +151,7 @@ final class KeptFixture {
             var outcomes = new ArrayList<KeptExchange.Taken>();
             while (!outcomes.contains(KeptExchange.Taken.FILE)) {
                 var answer = other.give(exchange.ask(point, range.to()));
-                if (!(answer instanceof KeptAnswer.Piece piece)) return;
+                if (!(answer instanceof KeptFetchResponse.Piece piece)) return;
                 fixture.on(() -> exchange.takeCopy(piece, range, outcomes::add));
                 fixture.settle();
                 if (outcomes.contains(KeptExchange.Taken.DAMAGED) || !fixture.node.isUp()) return;
@@ -160,8 +160,8 @@ final class KeptFixture {
         }
     }
 
-    KeptAnswer give(KeptAsk ask) throws IOException {
-        var answers = new ArrayList<KeptAnswer>();
+    KeptFetchResponse give(KeptFetchRequest ask) throws IOException {
+        var answers = new ArrayList<KeptFetchResponse>();
         fixture.on(() -> answers.add(exchange.after(ask, 1000, false)));
         return answers.getFirst();
     }
@@ -182,7 +182,7 @@ final class KeptFixture {
         while (!outcomes.contains(KeptExchange.Taken.FILE)) {
             fixture.on(() -> {
                 var ask = exchange.ask(point, lacking.get().to());
-                var piece = (KeptAnswer.Piece) other.exchange.after(ask, 1000, false);
+                var piece = (KeptFetchResponse.Piece) other.exchange.after(ask, 1000, false);
                 exchange.take(piece, point.end(), false, outcomes::add);
             });
             fixture.settle();

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.storage.index.TopicStarts;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import io.trijet.storage.kept.OpenKeptFiles;
 import io.trijet.storage.record.CorruptRecordException;
@@ -211,15 +211,17 @@ final class KeptMessagesTest {
     void a_member_that_does_not_know_what_is_kept_does_not_say_that_nothing_is() throws IOException {
         test.fixture.on(() -> test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, 0));
         test.write(100);
-        var ask = new KeptAsk(KeptPoint.NOTHING, 2L * SEGMENT_BYTES, -1, 0);
-        test.fixture.on(() -> assertThat(test.exchange.after(ask, 1000, false)).isEqualTo(new KeptAnswer.Whole(0)));
+        var ask = new KeptFetchRequest(KeptPoint.NOTHING, 2L * SEGMENT_BYTES, -1, 0);
+        test.fixture.on(
+                () -> assertThat(test.exchange.after(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
         test.fixture.on(() -> {
             test.queues.topicBegins("audit", 0, test.queues.position());
             test.queues.logBegins(ask.until(), test.queues.position());
             test.exchange.after(ask, 1000, false);
         });
         test.fixture.settle();
-        test.fixture.on(() -> assertThat(test.exchange.after(ask, 1000, false)).isInstanceOf(KeptAnswer.Piece.class));
+        test.fixture.on(
+                () -> assertThat(test.exchange.after(ask, 1000, false)).isInstanceOf(KeptFetchResponse.Piece.class));
     }
 
     @Test
@@ -241,9 +243,9 @@ final class KeptMessagesTest {
         test.write(100);
         test.deleteSegments(2);
         var empty = new KeptFixture(2);
-        var ask = new KeptAsk(test.exchange.point(), 3L * SEGMENT_BYTES, -1, 0);
+        var ask = new KeptFetchRequest(test.exchange.point(), 3L * SEGMENT_BYTES, -1, 0);
         empty.fixture.on(
-                () -> assertThat(empty.exchange.after(ask, 1000, false)).isEqualTo(new KeptAnswer.Whole(0)));
+                () -> assertThat(empty.exchange.after(ask, 1000, false)).isEqualTo(new KeptFetchResponse.Whole(0)));
     }
 
     @Test

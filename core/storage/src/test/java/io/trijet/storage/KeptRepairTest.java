@@ -190,8 +190,8 @@ final class KeptRepairTest {
         var entry = test.queues.get(QUEUES.get(0), 0).orElseThrow();
         long next = test.queues.get(QUEUES.get(2), 0).orElseThrow().record();
         assertThat(next - 1).isGreaterThan(entry.position() + entry.size() + 8);
-        test.fixture.on(
-                () -> assertThatThrownBy(() -> test.log.glance(next - 1, 1)).hasMessageContaining("it is not among the kept records"));
+        test.fixture.on(() -> assertThatThrownBy(() -> test.log.glance(next - 1, 1))
+                .hasMessageContaining("it is not among the kept records"));
         assertThat(damaged(test)).isEmpty();
         assertThat(test.fixture.meter().count(StorageMetric.KEPT_RECORDS_DAMAGED))
                 .isZero();

@@ -37,7 +37,7 @@ final class LogFaultsTest {
             fixture.appendAll(log, 1, 0, 5);
             fixture.persist(log);
             long reported = log.persistedEnd();
-            fixture.root().faults().failForces(name -> name.contains("log/"), 1);
+            fixture.root().faults().failFsyncs(name -> name.contains("log/"), 1);
             fixture.appendAll(log, 1, 5, 9);
             fixture.on(log::persist);
             fixture.appendAll(log, 1, 9, 12);
@@ -57,7 +57,7 @@ final class LogFaultsTest {
     void a_failed_force_of_the_durable_mark_stops_the_log() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
-        fixture.root().faults().failForces(name -> name.endsWith(DurableMark.NAME), 1);
+        fixture.root().faults().failFsyncs(name -> name.endsWith(DurableMark.NAME), 1);
         fixture.appendAll(log, 1, 0, 5);
         fixture.persist(log);
         assertStopped(fixture, log);
@@ -148,7 +148,7 @@ final class LogFaultsTest {
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 18);
         fixture.persist(log);
-        fixture.root().faults().failForces(name -> name.endsWith(Segment.name(0)), 1);
+        fixture.root().faults().failFsyncs(name -> name.endsWith(Segment.name(0)), 1);
         fixture.appendAll(log, 1, 18, 40);
         assertThat(log.end()).isGreaterThan(LogFixture.SEGMENT_BYTES);
         long before = log.persistedEnd();
@@ -282,7 +282,7 @@ final class LogFaultsTest {
     @Test
     void a_force_from_before_a_cut_does_not_confirm_what_was_appended_after_it() throws IOException {
         var fixture = new LogFixture(1);
-        fixture.root().forceTakes(10_000_000, 10_000_001);
+        fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 4);
         fixture.persist(log);
@@ -308,7 +308,7 @@ final class LogFaultsTest {
     @Test
     void a_force_that_fails_after_a_cut_still_stops_the_log_before_anything_is_confirmed() throws IOException {
         var fixture = new LogFixture(1);
-        fixture.root().forceTakes(10_000_000, 10_000_001);
+        fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 4);
         fixture.persist(log);
@@ -316,7 +316,7 @@ final class LogFaultsTest {
         fixture.appendAll(log, 1, 4, 8);
         long cut = log.end();
         fixture.appendAll(log, 1, 8, 12);
-        fixture.root().faults().failForces(name -> name.contains("log/"), 1);
+        fixture.root().faults().failFsyncs(name -> name.contains("log/"), 1);
         fixture.on(log::persist);
         fixture.on(() -> log.truncateTo(cut));
         assertThat(log.persistedEnd()).isEqualTo(reported);
@@ -330,7 +330,7 @@ final class LogFaultsTest {
     @Test
     void memory_that_is_reused_never_changes_what_was_written() throws IOException {
         var fixture = new LogFixture(1);
-        fixture.root().forceTakes(10_000_000, 10_000_001);
+        fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
         var kept = new ArrayList<MemorySegment>();
         fixture.on(() -> {

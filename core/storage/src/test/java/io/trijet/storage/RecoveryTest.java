@@ -41,7 +41,7 @@ final class RecoveryTest {
     private static void overwrite(LogFixture fixture, long position, byte[] bytes) throws IOException {
         var file = fixture.segments().open(Segment.name(position - position % LogFixture.SEGMENT_BYTES));
         file.write(position % LogFixture.SEGMENT_BYTES, MemorySegment.ofArray(bytes));
-        file.force();
+        file.fsync();
     }
 
     @Test
@@ -115,7 +115,7 @@ final class RecoveryTest {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
             fill(fixture, log, 3, 8);
-            fixture.root().faults().failForces(name -> name.contains("log/"), 1);
+            fixture.root().faults().failFsyncs(name -> name.contains("log/"), 1);
             fixture.persist(log);
             assertThat(fixture.failures).hasSize(1);
             assertThat(log.persistedEnd()).isLessThan(log.end());

@@ -86,7 +86,7 @@ final class RetentionTest {
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 0, 95)).hasMessageContaining("early deletion");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 84)).hasMessageContaining("refusals");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 101)).hasMessageContaining("refusals");
-        assertThat(new Limits(Duration.ofDays(1), 1, 100, 100).refusePercent()).isEqualTo(100);
+        assertThat(new Limits(Duration.ofDays(1), 1, 100, 100).rejectPercent()).isEqualTo(100);
     }
 
     @Test

@@ -118,16 +118,16 @@ final class ScrubTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_repair_that_the_process_did_not_survive_is_on_the_disk_after_the_next_start(boolean forceFails)
+    void a_repair_that_the_process_did_not_survive_is_on_the_disk_after_the_next_start(boolean fsyncFails)
             throws IOException {
         for (int number = 0; number < MESSAGES; number += 5) {
             var test = new ScrubTest();
             test.rot(test.positions.get(number) + 35);
             test.scrub();
             var corruptRange = test.log.corruptRanges().getFirst();
-            if (forceFails) test.fixture.node.disk().faults().failForces(name -> name.contains("log/"), 1);
+            if (fsyncFails) test.fixture.node.disk().faults().failFsyncs(name -> name.contains("log/"), 1);
             test.fixture.on(() -> test.log.repair(corruptRange, test.original(corruptRange)));
-            if (forceFails) test.fixture.settle();
+            if (fsyncFails) test.fixture.settle();
             test.fixture.kill();
             test.fixture.node.disk().faults().clear();
             var log = test.fixture.open(SCRUBBED, DamagePolicy.REPAIR);
@@ -269,7 +269,7 @@ final class ScrubTest {
         rot(positions.get(3) + 40);
         scrub();
         var corruptRange = log.corruptRanges().getFirst();
-        fixture.root().faults().failForces(name -> name.contains("log"), 1);
+        fixture.root().faults().failFsyncs(name -> name.contains("log"), 1);
         fixture.on(() -> log.repair(corruptRange, original(corruptRange)));
         fixture.settle();
         assertThat(fixture.failures).hasSize(1);

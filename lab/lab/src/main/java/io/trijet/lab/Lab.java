@@ -33,7 +33,7 @@ import io.trijet.lab.cluster.ClusterObserver;
 import io.trijet.lab.cluster.ClusterPause;
 import io.trijet.lab.cluster.NodeDisks;
 import io.trijet.lab.cluster.Supervisor;
-import io.trijet.lab.fault.Faults;
+import io.trijet.lab.fault.ActiveFaults;
 import io.trijet.lab.fault.NodeFaults;
 import io.trijet.lab.http.LabServer;
 import io.trijet.lab.http.ListenAddress;
@@ -86,10 +86,10 @@ public final class Lab implements AutoCloseable {
             Optional<OneAddress> oneAddress) {}
 
     /// Settings of a new cluster, besides its mode.
-    /// Without `groups` it has as many broker names as the mode usually has.
-    public record Forming(ClusterPlan.Flush flush, Optional<Integer> groups, ClusterSecurity.Wish security) {
+    /// Without `shardCount` it has as many broker names as the mode usually has.
+    public record Forming(ClusterPlan.Flush flush, Optional<Integer> shardCount, ClusterSecurity.Options security) {
         ClusterShape shape(ClusterMode mode) {
-            return new ClusterShape(mode, mode.defaultNodes(), groups.orElse(mode.defaultGroups()), flush);
+            return new ClusterShape(mode, mode.defaultNodes(), shardCount.orElse(mode.defaultShards()), flush);
         }
     }
 
@@ -166,7 +166,7 @@ public final class Lab implements AutoCloseable {
         var challenge = new Challenge(supervisor, observer, evidence, eventLog, settings.forming()::shape);
         var disks = new NodeDisks(supervisor, directory, processes.command());
         var strace = directory.path().resolve("logs").resolve("strace.log");
-        var faults = new Faults(relays, new NodeFaults(supervisor, disks, strace), memory);
+        var faults = new ActiveFaults(relays, new NodeFaults(supervisor, disks, strace), memory);
         var cluster = new ClusterReader(supervisor, observer, challenge, evidence, faults);
         var growth = new ClusterGrowth(supervisor, processes, ways, memory);
         var front = front(settings, processes, cluster, growth, eventLog, events);
@@ -254,7 +254,8 @@ public final class Lab implements AutoCloseable {
         cluster.supervisor().start(plan.nodes(), patience);
         if (balancer.isPresent() && !balancer.get().awaitKnown(plan.nodes(), BALANCER_READY))
             throw new ClusterException(
-                    "the nodes did not report their ports to the load balancer", "start without the load balancer: --no-balancer");
+                    "the nodes did not report their ports to the load balancer",
+                    "start without the load balancer: --no-balancer");
         return plan;
     }
 
@@ -271,7 +272,8 @@ public final class Lab implements AutoCloseable {
     public Map<String, String> leaders() throws InterruptedException {
         var view = cluster.observer().requireStarted();
         var leaders = new TreeMap<String, String>();
-        for (var group : view.groups()) view.leader(group).ifPresent(leader -> leaders.put(group, leader.name()));
+        for (var brokerName : view.brokerNames())
+            view.leader(brokerName).ifPresent(leader -> leaders.put(brokerName, leader.name()));
         return leaders;
     }
 

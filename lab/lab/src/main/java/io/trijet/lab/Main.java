@@ -46,10 +46,7 @@ public final class Main {
 
     /// Options for the lab's place, which both commands take.
     static final class Place {
-        @Option(
-                names = "--data",
-                paramLabel = "DIR",
-                description = "data directory (default: ${DEFAULT-VALUE})")
+        @Option(names = "--data", paramLabel = "DIR", description = "data directory (default: ${DEFAULT-VALUE})")
         Path data = Path.of("data");
 
         @Option(names = "--fresh", description = "discard the existing cluster in the data directory")
@@ -59,14 +56,15 @@ public final class Main {
                 names = "--first-port",
                 paramLabel = "PORT",
                 description =
-                        "use a block of " + PortBlock.SIZE + " ports starting at PORT instead of 8070 (lab, HTTP)," + " 8081 (gRPC), 9876 (name servers), 10911 (brokers)")
+                        "use a block of " + PortBlock.SIZE + " ports starting at PORT instead of 8070 (lab, HTTP),"
+                                + " 8081 (gRPC), 9876 (name servers), 10911 (brokers)")
         Optional<Integer> firstPort = Optional.empty();
 
         @Option(
                 names = "--listen",
                 paramLabel = "ADDRESS",
-                description =
-                        "listen address of the lab's HTTP server (default: ${DEFAULT-VALUE});" + " a non-loopback address requires --users or a token")
+                description = "listen address of the lab's HTTP server (default: ${DEFAULT-VALUE});"
+                        + " a non-loopback address requires --users or a token")
         String listen = NodePlan.HOST;
 
         @Option(
@@ -79,7 +77,7 @@ public final class Main {
                 names = {"--broker-names", "--groups"},
                 paramLabel = "N",
                 description = "number of broker names in a new cluster, in mode raft")
-        Optional<Integer> groups = Optional.empty();
+        Optional<Integer> shardCount = Optional.empty();
 
         @Option(names = "--no-watchdog", description = "do not kill a node whose event loop has stopped responding")
         boolean noWatchdog;
@@ -107,7 +105,7 @@ public final class Main {
                     ports(),
                     entrance(),
                     NodeCommand.ofThisProcess(),
-                    new Lab.Forming(flush, groups, security.wish()),
+                    new Lab.Forming(flush, shardCount, security.options()),
                     new Lab.Care(!noWatchdog, !noRestart, !noFaults),
                     oneAddress);
             return Lab.open(settings, fresh);
@@ -119,7 +117,7 @@ public final class Main {
 
         private ListenAddress entrance() throws ClusterException {
             boolean hasUsers =
-                    security.wish().users() || (!fresh && found().user().isPresent());
+                    security.options().users() || (!fresh && found().user().isPresent());
             return ListenAddress.of(listen, tokenFile, hasUsers);
         }
 
@@ -147,14 +145,16 @@ public final class Main {
                 description = "single, async, sync or raft (default: the mode of the existing cluster, or raft)")
         Optional<String> mode = Optional.empty();
 
-        @Option(names = "--nodes", paramLabel = "N", description = "number of nodes (default: 1 in mode single, otherwise 3)")
+        @Option(
+                names = "--nodes",
+                paramLabel = "N",
+                description = "number of nodes (default: 1 in mode single, otherwise 3)")
         Optional<Integer> nodes = Optional.empty();
 
         @Option(
                 names = "--flush",
                 paramLabel = "WHEN",
-                description =
-                        "sync: acknowledge a message after fsync; async: after it is written (default: sync)")
+                description = "sync: acknowledge a message after fsync; async: after it is written (default: sync)")
         Optional<ClusterPlan.Flush> flush = Optional.empty();
 
         @Option(
@@ -203,7 +203,9 @@ public final class Main {
                 var asked = new ClusterShape(
                         wanted,
                         nodes.or(() -> same.map(ClusterShape::nodes)).orElse(wanted.defaultNodes()),
-                        place.groups.or(() -> same.map(ClusterShape::groups)).orElse(wanted.defaultGroups()),
+                        place.shardCount
+                                .or(() -> same.map(ClusterShape::shardCount))
+                                .orElse(wanted.defaultShards()),
                         flush.or(() -> shape.map(ClusterShape::flush)).orElse(ClusterPlan.Flush.SYNC));
                 return ClusterPlan.of(asked, place.data, place.ports());
             } catch (IllegalArgumentException e) {

@@ -32,7 +32,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
                 plan.flush().name().toLowerCase(Locale.ROOT),
                 plan.directory()));
         var roles = plan.nodes().stream()
-                .map(node -> role(node, plan.groups().size(), leaders))
+                .map(node -> role(node, plan.brokerNames().size(), leaders))
                 .toList();
         int width = roles.stream().mapToInt(String::length).max().orElse(0);
         var row = "  %-5s %-" + Math.max(width, "role".length()) + "s %-17s %-17s %s%n";
@@ -64,18 +64,19 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
 
     /// Where there are several groups, nodes lead some and follow in others. While one has no leader yet, who leads
     /// nothing may still come to it.
-    private static String role(NodePlan node, int groups, Map<String, String> leaders) {
+    private static String role(NodePlan node, int shardCount, Map<String, String> leaders) {
         var led = leaders.keySet().stream()
-                .filter(group -> Objects.equals(leaders.get(group), node.name()))
+                .filter(brokerName -> Objects.equals(leaders.get(brokerName), node.name()))
                 .sorted()
                 .toList();
-        if (led.isEmpty()) return leaders.size() < groups ? "?" : "follower";
-        return groups == 1 ? "leader" : "leads " + String.join(", ", led);
+        if (led.isEmpty()) return leaders.size() < shardCount ? "?" : "follower";
+        return shardCount == 1 ? "leader" : "leads " + String.join(", ", led);
     }
 
     /// A lab without nodes.
     String empty() {
-        return "The lab is at " + url + " with no node running. Next:\n\n  " + curl("startMaster") + "\n  " + curl("startSlave") + "\n\nCtrl-C stops everything.\n";
+        return "The lab is at " + url + " with no node running. Next:\n\n  " + curl("startMaster") + "\n  "
+                + curl("startSlave") + "\n\nCtrl-C stops everything.\n";
     }
 
     private String curl(String step) {

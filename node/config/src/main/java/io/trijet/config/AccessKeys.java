@@ -5,7 +5,7 @@ import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.SecretPlaceholders;
 import io.trijet.protocol.text.BooleanWords;
 import io.trijet.runtime.ClusterSecret;
-import io.trijet.runtime.OwnersFile;
+import io.trijet.runtime.SecretFile;
 import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.config.UserSecrets;
@@ -40,13 +40,15 @@ public final class AccessKeys {
     public static final Key<Optional<Path>> AUDIT_FILE = new Key<>(
                     "audit-file",
                     "",
-                    "separate file for the audit log and denied requests;" + " enables audit-log; rotated daily and at 64 MiB, kept 90 days",
+                    "separate file for the audit log and denied requests;"
+                            + " enables audit-log; rotated daily and at 64 MiB, kept 90 days",
                     Keys::path)
             .ofPath();
     static final Key<Set<String>> HTTP_OPEN = new Key<>(
             "http-open",
             "health,metrics",
-            "HTTP routes open to anonymous remote callers when" + " authentication is enforcing: health, metrics, or none",
+            "HTTP routes open to anonymous remote callers when"
+                    + " authentication is enforcing: health, metrics, or none",
             AccessKeys::pages);
     static final Key<Boolean> HTTP_TRUST_LOCAL = new Key<>(
             "http-trust-local",
@@ -100,7 +102,7 @@ public final class AccessKeys {
     /// Those in a file that is closed to others; `key` is the one that names it.
     static Credentials credentials(String key, Path file) throws ConfigException {
         try {
-            return Credentials.parse(OwnersFile.read(key, file));
+            return Credentials.parse(SecretFile.read(key, file));
         } catch (IOException e) {
             throw new ConfigException(key + " cannot be used: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {

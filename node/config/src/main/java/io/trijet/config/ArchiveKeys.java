@@ -4,7 +4,7 @@ package io.trijet.config;
 import io.trijet.api.PemFile;
 import io.trijet.protocol.text.BooleanWords;
 import io.trijet.protocol.text.Units;
-import io.trijet.runtime.OwnersFile;
+import io.trijet.runtime.SecretFile;
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.archive.ArchiveSettings.Access;
 import io.trijet.runtime.archive.ArchiveSettings.Addressing;
@@ -26,10 +26,10 @@ final class ArchiveKeys {
     static final Key<Optional<URI>> ARCHIVE = new Key<>(
             "archive",
             "",
-            "tiered storage for topics retained longer than the log:" + " s3://BUCKET/PREFIX or a shared file:///DIRECTORY",
+            "tiered storage for topics retained longer than the log:"
+                    + " s3://BUCKET/PREFIX or a shared file:///DIRECTORY",
             ArchiveKeys::place);
-    static final Key<String> REGION =
-            new Key<>("archive-region", "us-east-1", "region of the bucket", String::strip);
+    static final Key<String> REGION = new Key<>("archive-region", "us-east-1", "region of the bucket", String::strip);
     static final Key<Optional<URI>> ENDPOINT = new Key<>(
             "archive-endpoint",
             "",
@@ -38,22 +38,18 @@ final class ArchiveKeys {
     static final Key<Addressing> ADDRESSING = new Key<>(
             "archive-addressing",
             "auto",
-            "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS)," + " path (HOST/BUCKET) or auto (path only with archive-endpoint)",
+            "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS),"
+                    + " path (HOST/BUCKET) or auto (path only with archive-endpoint)",
             text -> Keys.choice(Addressing.class, text));
-    static final Key<Optional<Path>> TRUST = new Key<>(
-                    "archive-trust",
-                    "",
-                    "PEM file with the storage's CAs; default: public CAs",
-                    Keys::path)
-            .ofPath();
+    static final Key<Optional<Path>> TRUST =
+            new Key<>("archive-trust", "", "PEM file with the storage's CAs; default: public CAs", Keys::path).ofPath();
     static final Key<String> ACCESS_KEY = new Key<>(
             "archive-access-key",
             "",
             "access key id; default: from AWS environment variables or ~/.aws",
             String::strip);
-    static final Key<Optional<Path>> SECRET_FILE = new Key<>(
-                    "archive-secret-file", "", "file (mode 600) with the secret access key", Keys::path)
-            .ofPath();
+    static final Key<Optional<Path>> SECRET_FILE =
+            new Key<>("archive-secret-file", "", "file (mode 600) with the secret access key", Keys::path).ofPath();
     static final Key<Boolean> MACHINE = new Key<>(
             "archive-machine-identity",
             "false",
@@ -95,7 +91,8 @@ final class ArchiveKeys {
         var addressing = values.get(ADDRESSING);
         if (addressing != Addressing.VIRTUAL) return addressing;
         if (!bucket.matches(HOST_LABEL))
-            throw new ConfigException(ADDRESSING + " is virtual, but the bucket '" + bucket + "' is not valid in a host name: use 3 to 63 lower-case letters, digits and hyphens");
+            throw new ConfigException(ADDRESSING + " is virtual, but the bucket '" + bucket
+                    + "' is not valid in a host name: use 3 to 63 lower-case letters, digits and hyphens");
         var host = values.get(ENDPOINT).map(URI::getHost).orElse("");
         if (host.matches(IP_ADDRESS))
             throw new ConfigException(
@@ -123,7 +120,7 @@ final class ArchiveKeys {
         if (secret.isEmpty()) return new Access.Environment(values.get(MACHINE));
         try {
             return new Access.Key(
-                    id, OwnersFile.read(SECRET_FILE.name(), secret.get()).strip());
+                    id, SecretFile.read(SECRET_FILE.name(), secret.get()).strip());
         } catch (IOException e) {
             throw new ConfigException("the archive cannot be used: " + e.getMessage(), e);
         }

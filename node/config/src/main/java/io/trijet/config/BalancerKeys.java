@@ -14,15 +14,13 @@ final class BalancerKeys {
     private static final int HIGHEST_PORT = 65_535;
 
     static final Key<String> PUBLIC_HOST = new Key<>(
-            "public-host",
-            "",
-            "load balancer host that routes advertise instead of the nodes",
-            BalancerKeys::host);
+            "public-host", "", "load balancer host that routes advertise instead of the nodes", BalancerKeys::host);
 
     static final Key<List<Integer>> PUBLIC_PORTS = new Key<>(
             "public-ports",
             "",
-            "load balancer port per broker name (10911,11011)," + " continued in steps of 100; default: this node's ports",
+            "load balancer port per broker name (10911,11011),"
+                    + " continued in steps of 100; default: this node's ports",
             text -> items(text).map(Keys::port).toList());
 
     static final Key<List<AddressRange>> PROXY_PROTOCOL_FROM = new Key<>(
@@ -47,14 +45,13 @@ final class BalancerKeys {
             throw new ConfigException("public-ports has no effect without public-host: set both, or neither");
         }
         if (own.size() < shards)
-            throw new ConfigException(
-                    "public-host needs a port for each broker name," + " because clients identify brokers by port: set group-ports to free ports");
+            throw new ConfigException("public-host needs a port for each broker name,"
+                    + " because clients identify brokers by port: set group-ports to free ports");
         var ports = new ArrayList<>(given.isEmpty() ? own : given);
         while (ports.size() < own.size() && ports.getLast() + ClientPorts.STEP <= HIGHEST_PORT)
             ports.add(ports.getLast() + ClientPorts.STEP);
         if (ports.contains(0) || Set.copyOf(ports).size() < Math.max(shards, ports.size()))
-            throw new ConfigException(
-                    "public-ports needs a distinct port for each broker name, but has " + ports);
+            throw new ConfigException("public-ports needs a distinct port for each broker name, but has " + ports);
         return Optional.of(new PublicAddress(host, HostNames.ip(host), ports));
     }
 
@@ -62,13 +59,14 @@ final class BalancerKeys {
         var host = text.strip();
         if (host.matches("[0-9A-Fa-f]*(:[0-9A-Fa-f.]*){2,}")) return "[" + host + "]";
         if (host.matches("[A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+]") && !host.equals("0.0.0.0")) return host;
-        throw new IllegalArgumentException("expected one host name or IP address that clients can reach, without a port");
+        throw new IllegalArgumentException(
+                "expected one host name or IP address that clients can reach, without a port");
     }
 
     private static AddressRange range(String text) {
         return AddressRange.of(text)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("expected IP addresses or ranges, such as 10.0.0.9,10.1.0.0/24"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("expected IP addresses or ranges, such as 10.0.0.9,10.1.0.0/24"));
     }
 
     private static Stream<String> items(String text) {

@@ -35,7 +35,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     /// members, `clients` those of them where clients reach other members.
     static ClientPorts of(Configuration values, int first, int shards, Set<Integer> others, Set<Integer> clients)
             throws ConfigException {
-        check(first, values.get(Keys.GROUP_PORTS).orElse(List.of()), clients);
+        check(first, values.get(Keys.SHARD_PORTS).orElse(List.of()), clients);
         var ofShards = ofShards(values, first, shards, others);
         var open = ofShards.isEmpty() ? List.of(first) : ofShards;
         var vip = new ArrayList<Vip>();
@@ -53,7 +53,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
             Configuration values, int first, int shards, List<Integer> ofShards, Set<Integer> others) {
         boolean areShared = ofShards.isEmpty() && shards > 1;
         if (areShared) return List.of();
-        var given = values.get(Keys.GROUP_PORTS).orElse(List.of());
+        var given = values.get(Keys.SHARD_PORTS).orElse(List.of());
         var spare = new ArrayList<>(given.subList(Math.min(given.size(), shards - 1), given.size()));
         int port = spare.isEmpty() ? ofShards.isEmpty() ? first : ofShards.getLast() : spare.getLast();
         while (spare.size() < NodeConfig.MAX_SHARDS - shards && (port += STEP) <= HIGHEST)
@@ -64,7 +64,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     private static List<Integer> ofShards(Configuration values, int first, int shards, Set<Integer> others)
             throws ConfigException {
         if (shards == 1) return List.of();
-        var given = values.get(Keys.GROUP_PORTS);
+        var given = values.get(Keys.SHARD_PORTS);
         if (given.isPresent()) return given(given.get(), first, shards);
         var usual = usual(first, shards);
         // An existing configuration may use these ports for something else; then nothing changes for it.
@@ -82,7 +82,8 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     private static List<Integer> given(List<Integer> given, int first, int shards) throws ConfigException {
         if (given.isEmpty()) return List.of();
         if (given.size() < shards - 1)
-            throw new ConfigException("group-ports has " + given.size() + " ports for the " + (shards - 1) + " broker names after the first: give one for each, or none");
+            throw new ConfigException("group-ports has " + given.size() + " ports for the " + (shards - 1)
+                    + " broker names after the first: give one for each, or none");
         var all = new ArrayList<>(List.of(first));
         all.addAll(given.subList(0, shards - 1));
         return all;
@@ -104,7 +105,9 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         for (int port : ports.stream().skip(1).toList()) {
             for (int neighbour : new int[] {port - VIP_STEP, port + VIP_STEP}) {
                 if (!ports.contains(neighbour) && !otherMembers.contains(neighbour)) continue;
-                throw new ConfigException("group-ports has " + port + ", which is 2 away from another broker's port " + neighbour + ": clients that use RocketMQ's VIP channel would confuse them." + " Choose ports that are not 2 apart, such as group-ports = "
+                throw new ConfigException("group-ports has " + port + ", which is 2 away from another broker's port "
+                        + neighbour + ": clients that use RocketMQ's VIP channel would confuse them."
+                        + " Choose ports that are not 2 apart, such as group-ports = "
                         + usual(ports.getFirst(), ports.size()).stream()
                                 .skip(1)
                                 .map(String::valueOf)

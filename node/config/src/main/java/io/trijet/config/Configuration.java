@@ -83,7 +83,7 @@ public final class Configuration {
         if (isNamed && isReached) return;
         var members = new LinkedHashMap<>(value(entries, Keys.MEMBERS));
         value(entries, Keys.MEMBER_ADDRESS).ifPresent(own -> members.putIfAbsent(value(entries, Keys.NODE), own));
-        var found = OwnMember.of(members, OwnMember::isHere);
+        var found = LocalMember.of(members, LocalMember::isHere);
         if (found.isEmpty() || (isNamed && !found.get().getKey().equals(value(entries, Keys.NODE)))) return;
         var source = "its address in members";
         if (!isNamed)
@@ -136,7 +136,8 @@ public final class Configuration {
             if (text == null) continue;
             var translated = read(key, text, source + alias.name(), alias.translation());
             if (found != null && !found.text().equals(translated.text())) {
-                throw new ConfigException(found.source() + " says " + found.text() + " and " + translated.source() + " says " + translated.text() + ": both set " + key.name() + ", keep only one");
+                throw new ConfigException(found.source() + " says " + found.text() + " and " + translated.source()
+                        + " says " + translated.text() + ": both set " + key.name() + ", keep only one");
             }
             found = translated;
         }

@@ -57,7 +57,7 @@ final class ConfiguredSettings {
                         values.get(Keys.RETENTION),
                         values.get(Keys.RETENTION_SIZE),
                         keep.earlyPercent(),
-                        keep.refusePercent()))
+                        keep.rejectPercent()))
                 .with(
                         LimitKeys.broker(values),
                         new AutoCreation(

@@ -66,7 +66,7 @@ final class ConvertedFile {
         }
         switch (answer.get()) {
             case Answer.Ignored(var reason) -> comment(setting, reason);
-            case Answer.Refused(var advice) -> toDo(setting, advice);
+            case Answer.Rejected(var advice) -> toDo(setting, advice);
             case Answer.Replaced(var key, var value, var _) -> translate(new Setting(key, value), key);
         }
     }

@@ -21,7 +21,8 @@ final class HostNames {
             return new Address(text(InetAddress.getByName(host)), address.port());
         } catch (UnknownHostException e) {
             throw new ConfigException(
-                    source + ": cannot resolve the host '" + host + "': use its IP address, or add the name to DNS or /etc/hosts",
+                    source + ": cannot resolve the host '" + host
+                            + "': use its IP address, or add the name to DNS or /etc/hosts",
                     e);
         }
     }

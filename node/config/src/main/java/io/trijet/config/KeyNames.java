@@ -43,21 +43,23 @@ final class KeyNames {
             if (answer.isPresent()) {
                 switch (answer.get()) {
                     case Answer.Ignored(var reason) -> notes.add(where + ": " + name + " is ignored: " + reason);
-                    case Answer.Refused(var advice) -> problems.add(where + ": " + name + ": " + advice);
+                    case Answer.Rejected(var advice) -> problems.add(where + ": " + name + ": " + advice);
                     case Answer.Replaced replaced -> problems.add(where + ": " + name + ": " + replaced.advice());
                 }
                 continue;
             }
             var before = meant.put(name, each.getValue());
             if (before != null && !before.equals(each.getValue()))
-                problems.add(where + ": " + name + " is set twice, to '" + before + "' and to '" + each.getValue() + "': keep only one");
+                problems.add(where + ": " + name + " is set twice, to '" + before + "' and to '" + each.getValue()
+                        + "': keep only one");
         }
         return meant;
     }
 
     /// What is said about a name that is none.
     String unknown(String name) {
-        if (name.startsWith("[")) return "'" + name + "' is a section header, which this format does not support: delete the line";
+        if (name.startsWith("["))
+            return "'" + name + "' is a section header, which this format does not support: delete the line";
         return "unknown key '" + name + "'"
                 + NearestName.of(name, useful)
                         .map(near -> ", did you mean '" + near + "'?")

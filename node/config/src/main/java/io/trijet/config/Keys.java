@@ -42,18 +42,15 @@ public final class Keys {
                     "mode", "single", "single, async, sync or raft (also: dledger)", Keys::mode)
             .alias("brokerRole", Keys::modeOfRole)
             .alias("enableDLegerCommitLog", Keys::modeOfDLedger);
-    public static final Key<SequencedMap<NodeId, Address>> MEMBERS = key(
-            "members",
-            "",
-            "all nodes with their peer addresses: n0@host:port,...",
-            Keys::members);
+    public static final Key<SequencedMap<NodeId, Address>> MEMBERS =
+            key("members", "", "all nodes with their peer addresses: n0@host:port,...", Keys::members);
     public static final Key<SequencedMap<NodeId, Address>> BROKERS = key(
             "brokers",
             "",
             "other nodes' client addresses: n0@host:port,...; default: member port minus 1",
             Keys::members);
     /// Empty: the default of the mode.
-    public static final Key<List<String>> GROUPS = key(
+    public static final Key<List<String>> BROKER_NAMES = key(
                     "groups", "", "broker names; default: " + ShardsByMode.TEXT, Keys::names)
             .alias("brokerName");
     public static final Key<Duration> HEARTBEAT = key(
@@ -92,23 +89,21 @@ public final class Keys {
                     "broker-port", "", "overrides the port of broker-listen", text -> text.isEmpty() ? -1 : port(text))
             .alias("listenPort");
     /// Empty: the default ports. An empty list: none.
-    public static final Key<Optional<List<Integer>>> GROUP_PORTS = key(
+    public static final Key<Optional<List<Integer>>> SHARD_PORTS = key(
             "group-ports",
             "",
-            "client ports of further broker names, including future ones (11011,11111);" + " default: steps of 100; none: share broker-listen",
+            "client ports of further broker names, including future ones (11011,11111);"
+                    + " default: steps of 100; none: share broker-listen",
             Keys::ports);
-    public static final Key<Boolean> VOTER_CHANGES = key(
-            "voter-changes",
-            "true",
-            "raft: allow trijet node add, remove and replace",
-            BooleanWords::parse);
+    public static final Key<Boolean> VOTER_CHANGES =
+            key("voter-changes", "true", "raft: allow trijet node add, remove and replace", BooleanWords::parse);
     public static final Key<Boolean> VIP_CHANNEL = key(
             "vip-channel",
             "true",
             "also listen 2 below each client port, for RocketMQ's Dashboard",
             BooleanWords::parse);
-    public static final Key<Optional<Address>> NAMESRV_LISTEN = key(
-            "namesrv-listen", "127.0.0.1:9876", "name server address, or none", Keys::address);
+    public static final Key<Optional<Address>> NAMESRV_LISTEN =
+            key("namesrv-listen", "127.0.0.1:9876", "name server address, or none", Keys::address);
     /// Empty: the default port, if it is free.
     public static final Key<String> GRPC_LISTEN = key(
             "grpc-listen",
@@ -138,10 +133,7 @@ public final class Keys {
                     "broker-host", "", "host advertised to clients; default: broker-listen's host", String::strip)
             .alias("brokerIP1");
     public static final Key<Long> SEGMENT_SIZE = key(
-                    "segment-size",
-                    "1GiB",
-                    "log segment size; equal on all members, fixed at formatting",
-                    Units::bytes)
+                    "segment-size", "1GiB", "log segment size; equal on all members, fixed at formatting", Units::bytes)
             .alias("mappedFileSizeCommitLog")
             .alias("mapedFileSizeCommitLog");
     public static final Key<Duration> RETENTION = key(
@@ -149,28 +141,23 @@ public final class Keys {
             .alias("fileReservedTime", hours -> hours + "h")
             .live();
     public static final Key<Long> RETENTION_SIZE = key(
-                    "retention-size",
-                    "1024TiB",
-                    "log size above which the oldest messages are deleted",
-                    Units::bytes)
+                    "retention-size", "1024TiB", "log size above which the oldest messages are deleted", Units::bytes)
             .live();
     public static final Key<Long> COPY_BYTES_PER_SECOND = key(
             "copy-bytes-per-second",
             "32MiB",
-            "catch-up throttle for new replicas under traffic," + " raised to twice the write rate if lower; 0: unlimited",
+            "catch-up throttle for new replicas under traffic,"
+                    + " raised to twice the write rate if lower; 0: unlimited",
             Units::bytes);
     public static final Key<Long> SCRUB_BYTES_PER_SECOND = key(
             "scrub-bytes-per-second",
             "8MiB",
             "rate of background corruption checks of the log and kept files; 0: off",
             Units::bytes);
-    public static final Key<Duration> SCRUB_EVERY = key(
-            "scrub-every", "24h", "pause between complete scrubs", Units::duration);
-    public static final Key<Long> CACHE_BYTES = key(
-            "cache-bytes",
-            "256MiB",
-            "how much of a log's tail stays in the page cache",
-            Units::bytes);
+    public static final Key<Duration> SCRUB_EVERY =
+            key("scrub-every", "24h", "pause between complete scrubs", Units::duration);
+    public static final Key<Long> CACHE_BYTES =
+            key("cache-bytes", "256MiB", "how much of a log's tail stays in the page cache", Units::bytes);
     public static final Key<Long> DIVERGED_BYTES = key(
             "diverged-bytes",
             "4GiB",
@@ -181,8 +168,7 @@ public final class Keys {
     public static final Key<DelayLevels> MESSAGE_DELAY_LEVEL = key(
                     "message-delay-level",
                     "",
-                    "delay levels; retries start at the third; default: "
-                            + DelayLevels.DEFAULT,
+                    "delay levels; retries start at the third; default: " + DelayLevels.DEFAULT,
                     text -> text.isBlank() ? DelayLevels.DEFAULT : DelayLevels.parse(text))
             .alias("messageDelayLevel");
     public static final Key<Duration> MAX_DELAY = key(
@@ -190,10 +176,7 @@ public final class Keys {
             .alias("timerMaxDelaySec", seconds -> seconds + "s")
             .live();
     public static final Key<Boolean> RECALL_MESSAGES = key(
-                    "recall-messages",
-                    "true",
-                    "let producers recall pending delayed messages",
-                    BooleanWords::parse)
+                    "recall-messages", "true", "let producers recall pending delayed messages", BooleanWords::parse)
             .alias("recallMessageEnable")
             .live();
     public static final Key<Optional<Duration>> RETRY_DELAY = key(
@@ -261,8 +244,8 @@ public final class Keys {
             key("max-message", "4MiB", "maximum body size", Units::bytes).alias("maxMessageSize");
     public static final Key<Integer> MAX_CONNECTIONS =
             key("max-connections", "10000", "maximum client connections", Integer::valueOf);
-    public static final Key<Integer> FILES_KEPT = key(
-            "files-kept", "512", "file descriptors (ulimit -n) reserved for the node", Integer::valueOf);
+    public static final Key<Integer> FILES_KEPT =
+            key("files-kept", "512", "file descriptors (ulimit -n) reserved for the node", Integer::valueOf);
     public static final Key<Long> FRAME_LIMIT = key("frame-limit", "16MiB", "maximum client frame size", Units::bytes);
     public static final Key<Long> UNFINISHED_LIMIT =
             key("unfinished-limit", "64MiB", "memory for incomplete client frames", Units::bytes);
@@ -286,10 +269,7 @@ public final class Keys {
                     "log-level", "info", "error, warn, info, debug or trace", Keys::logLevel)
             .live();
     public static final Key<LogFormat> LOG_FORMAT = key(
-            "log-format",
-            "text",
-            "text or json; also applies to audit-file",
-            text -> choice(LogFormat.class, text));
+            "log-format", "text", "text or json; also applies to audit-file", text -> choice(LogFormat.class, text));
     public static final Key<Integer> LOOPS = key("loops", "1", "event loops", Integer::valueOf);
     public static final Key<Integer> LANE_LIMIT =
             key("lane-limit", "10000", "requests from other loops queued per broker name", Integer::valueOf);

@@ -3,7 +3,7 @@ package io.trijet.config;
 
 import io.trijet.api.ApiTls;
 import io.trijet.runtime.ClusterSecret;
-import io.trijet.runtime.OwnersFile;
+import io.trijet.runtime.SecretFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -25,10 +25,7 @@ final class LoginKeys {
     static final Key<String> CLIENT_ID =
             new Key<>("oidc-client-id", "trijet", "client id at the provider", String::strip);
     static final Key<Optional<Path>> CLIENT_SECRET = new Key<>(
-                    "oidc-client-secret-file",
-                    "",
-                    "file (mode 600) with the client secret, if any",
-                    Keys::path)
+                    "oidc-client-secret-file", "", "file (mode 600) with the client secret, if any", Keys::path)
             .ofPath();
     static final Key<List<String>> SCOPES = new Key<>(
             "oidc-scopes",
@@ -36,21 +33,15 @@ final class LoginKeys {
             "scopes requested at login; Okta and Dex also need groups",
             LoginKeys::scopes);
     static final Key<String> ROLES = new Key<>(
-            "oidc-roles-claim",
-            "groups",
-            "token claim with the roles, such as realm_access.roles",
-            String::strip);
+            "oidc-roles-claim", "groups", "token claim with the roles, such as realm_access.roles", String::strip);
     static final Key<RoleMapping> ROLE_MAPPING = new Key<>(
             "oidc-role-mapping",
             "",
-            "roles per claim value (Domain Admins -> operators;" + " org:team -> developers,readers); default: values are role names",
+            "roles per claim value (Domain Admins -> operators;"
+                    + " org:team -> developers,readers); default: values are role names",
             RoleMapping::parse);
-    static final Key<Optional<Path>> TRUST = new Key<>(
-                    "oidc-trust",
-                    "",
-                    "PEM file with the provider's CAs; default: public CAs",
-                    Keys::path)
-            .ofPath();
+    static final Key<Optional<Path>> TRUST =
+            new Key<>("oidc-trust", "", "PEM file with the provider's CAs; default: public CAs", Keys::path).ofPath();
 
     private LoginKeys() {}
 
@@ -84,7 +75,7 @@ final class LoginKeys {
                     values.get(CLIENT_ID),
                     clientSecret.isEmpty()
                             ? Optional.empty()
-                            : Optional.of(OwnersFile.read(CLIENT_SECRET.name(), clientSecret.get())
+                            : Optional.of(SecretFile.read(CLIENT_SECRET.name(), clientSecret.get())
                                             .strip())
                                     .filter(text -> !text.isEmpty()),
                     values.get(SCOPES),

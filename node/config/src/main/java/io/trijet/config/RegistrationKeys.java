@@ -32,10 +32,7 @@ final class RegistrationKeys {
                     Keys::path)
             .ofPath();
     static final Key<Optional<Path>> TRUST = new Key<>(
-                    "register-with-trust",
-                    "",
-                    "PEM file with these name servers' CAs; enables TLS",
-                    Keys::path)
+                    "register-with-trust", "", "PEM file with these name servers' CAs; enables TLS", Keys::path)
             .ofPath();
 
     static final Key<Boolean> FOREIGN_BROKERS = new Key<>(
@@ -55,8 +52,8 @@ final class RegistrationKeys {
         var nameServers = values.get(NAME_SERVERS);
         if (nameServers.isEmpty()) return RegistrationSettings.NONE;
         if (shareAddress)
-            throw new ConfigException(
-                    "register-with needs an address for each broker name, because name" + " servers identify brokers by address: set group-ports to free ports");
+            throw new ConfigException("register-with needs an address for each broker name, because name"
+                    + " servers identify brokers by address: set group-ports to free ports");
         var identity = new CallerIdentity(user(values.get(USER_FILE)), tls(values.get(TRUST)), HINT);
         return new RegistrationSettings(nameServers, identity);
     }

@@ -25,7 +25,7 @@ final class RocketKeys {
         record Ignored(String reason) implements Answer {}
 
         /// `advice` says what to do instead.
-        record Refused(String advice) implements Answer {}
+        record Rejected(String advice) implements Answer {}
 
         /// The same is said by another key. `more` goes on in the sentence.
         record Replaced(String key, String value, String more) implements Answer {
@@ -79,12 +79,12 @@ final class RocketKeys {
         answers.put("dLegerSelfId", node -> new Answer.Replaced("node", node, ""));
         answers.put("dLegerGroup", group -> new Answer.Replaced("brokerName", group, ""));
         answers.put("bindAddress", host -> new Answer.Replaced("broker-listen", host + ":10911", ""));
-        refuse(
+        reject(
                 answers,
                 List.of("haMasterAddress"),
                 "",
                 "set members to all nodes with their addresses instead, identically on every node");
-        refuse(
+        reject(
                 answers,
                 List.of(
                         "storePathCommitLog",
@@ -98,7 +98,7 @@ final class RocketKeys {
                         "readOnlyCommitLogStorePaths"),
                 "",
                 "a node stores all its data under storePathRootDir (data): remove this key");
-        refuse(
+        reject(
                 answers,
                 List.of(
                         "enableControllerMode",
@@ -110,53 +110,57 @@ final class RocketKeys {
                         "controllerStorePath"),
                 "false",
                 "the nodes elect their own leader: set mode = raft instead");
-        refuse(answers, List.of("inBrokerContainer"), "false", "start one node per broker: remove this key");
+        reject(answers, List.of("inBrokerContainer"), "false", "start one node per broker: remove this key");
     }
 
     private static void addBehaviour(Map<String, Function<String, Answer>> answers) {
-        refuse(
+        reject(
                 answers,
                 List.of("inSyncReplicas", "minInSyncReplicas", "totalReplicas"),
                 "1",
-                "the mode determines how many replicas hold an" + " acknowledged message: two in sync, a majority in raft");
-        refuse(
+                "the mode determines how many replicas hold an"
+                        + " acknowledged message: two in sync, a majority in raft");
+        reject(
                 answers,
                 List.of("allAckInSyncStateSet"),
                 "false",
                 "in mode raft, an acknowledged message is on a majority of replicas: remove this key");
-        refuse(
+        reject(
                 answers,
                 List.of("tls.server.keyPassword"),
                 "",
                 "put the password in a separate file, and set tls-key-password-file to it");
-        refuse(answers, List.of("tls.config.file"), "", "copy the lines of that file into this one");
-        refuse(
+        reject(answers, List.of("tls.config.file"), "", "copy the lines of that file into this one");
+        reject(
                 answers,
                 List.of("aclEnable", "enableAcl", "migrateAuthFromV1Enabled"),
                 "false",
-                "RocketMQ 4's plain_acl.yml is not read: set authentication = enforcing," + " and create users with createUser and createAcl");
-        refuse(
+                "RocketMQ 4's plain_acl.yml is not read: set authentication = enforcing,"
+                        + " and create users with createUser and createAcl");
+        reject(
                 answers,
                 List.of("initAuthenticationUser"),
                 "",
-                "set first-user-file to a file of mode 600 with the" + " lines 'accessKey: name' and 'secretKey: secret'");
-        refuse(
+                "set first-user-file to a file of mode 600 with the"
+                        + " lines 'accessKey: name' and 'secretKey: secret'");
+        reject(
                 answers,
                 List.of("rejectTransactionMessage"),
                 "false",
-                "transactional messages are accepted: to reject them on a topic," + " give it the attribute message.type = NORMAL, and remove this key");
-        refuse(
+                "transactional messages are accepted: to reject them on a topic,"
+                        + " give it the attribute message.type = NORMAL, and remove this key");
+        reject(
                 answers,
                 List.of("rejectPullConsumerEnable"),
                 "false",
                 "pull consumers are always served: remove this key");
-        refuse(
+        reject(
                 answers,
                 List.of("brokerPermission"),
                 "6",
                 "use mqadmin wipeWritePerm to close a broker to producers, and remove this key");
-        refuse(answers, List.of("messageStorePlugIn"), "", "plug-ins are not supported: remove this key");
-        refuse(
+        reject(answers, List.of("messageStorePlugIn"), "", "plug-ins are not supported: remove this key");
+        reject(
                 answers,
                 List.of("filterServerNums"),
                 "0",
@@ -164,11 +168,11 @@ final class RocketKeys {
     }
 
     /// Rejects any value except the one that disables the feature.
-    private static void refuse(
+    private static void reject(
             Map<String, Function<String, Answer>> answers, List<String> names, String harmless, String advice) {
-        var refused = new Answer.Refused(advice);
+        var rejected = new Answer.Rejected(advice);
         for (var name : names)
-            answers.put(name, value -> value.isEmpty() || value.equalsIgnoreCase(harmless) ? NOT_NEEDED : refused);
+            answers.put(name, value -> value.isEmpty() || value.equalsIgnoreCase(harmless) ? NOT_NEEDED : rejected);
     }
 
     /// Converts `n0-host:port;n1-host:port` to `n0@host:port,n1@host:port`.

@@ -38,8 +38,8 @@ public record RoleMapping(Map<String, List<String>> rolesByGroup) {
 
     private static String checkedRole(String role) {
         if (ROLE.matcher(role).matches()) return role;
-        throw new IllegalArgumentException(
-                "expected " + FORM + ", but '" + role + "' is not a valid role name: use ASCII without spaces or colons");
+        throw new IllegalArgumentException("expected " + FORM + ", but '" + role
+                + "' is not a valid role name: use ASCII without spaces or colons");
     }
 
     /// Keycloak writes groups as paths: `/operators`.

@@ -108,8 +108,9 @@ public record ServerConfig(
         var members = values.get(Keys.MEMBERS);
         var self = values.get(Keys.NODE);
         if (members.size() > NodeConfig.MAX_FORMED)
-            throw new ConfigException(
-                    "members lists " + members.size() + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_FORMED + ": list any that many; the others are known once they have joined");
+            throw new ConfigException("members lists " + members.size()
+                    + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_FORMED
+                    + ": list any that many; the others are known once they have joined");
         if (members.containsKey(self)) return members;
         if (!members.isEmpty()) {
             var coming = new LinkedHashMap<>(members);
@@ -117,7 +118,9 @@ public record ServerConfig(
             return coming;
         }
         if (values.get(Keys.MODE) != ReplicationMode.SINGLE) {
-            throw new ConfigException("mode " + values.get(Keys.MODE) + " needs members = n0@host:port,n1@host:port,... (the mode comes from " + values.source(Keys.MODE) + "; a standalone node uses mode single)");
+            throw new ConfigException("mode " + values.get(Keys.MODE)
+                    + " needs members = n0@host:port,n1@host:port,... (the mode comes from " + values.source(Keys.MODE)
+                    + "; a standalone node uses mode single)");
         }
         var alone = new LinkedHashMap<NodeId, Address>();
         alone.put(self, values.get(Keys.MEMBER_LISTEN).orElse(new Address("127.0.0.1", DEFAULT_MEMBER_PORT)));
@@ -132,13 +135,16 @@ public record ServerConfig(
     }
 
     private static ConfigException stranger(Configuration values) {
-        return new ConfigException("node " + values.get(Keys.NODE) + " (" + values.source(Keys.NODE) + ") is not one of members " + values.get(Keys.MEMBERS).keySet() + ": correct the name or, to add a new node, set member-address");
+        return new ConfigException("node " + values.get(Keys.NODE) + " (" + values.source(Keys.NODE)
+                + ") is not one of members " + values.get(Keys.MEMBERS).keySet()
+                + ": correct the name or, to add a new node, set member-address");
     }
 
     private static Address broker(Configuration values) throws ConfigException {
         var listen = values.get(Keys.BROKER_LISTEN);
         int port = values.get(Keys.LISTEN_PORT) < 0 ? listen.port() : values.get(Keys.LISTEN_PORT);
-        if (port == 0) throw new ConfigException("broker-listen needs a port other than 0, because it is advertised to clients");
+        if (port == 0)
+            throw new ConfigException("broker-listen needs a port other than 0, because it is advertised to clients");
         return HostNames.resolved(new Address(listen.host(), port), values.source(Keys.BROKER_LISTEN));
     }
 
@@ -240,7 +246,7 @@ public record ServerConfig(
     }
 
     static List<String> shards(Configuration values) {
-        var named = values.get(Keys.GROUPS);
+        var named = values.get(Keys.BROKER_NAMES);
         return named.isEmpty() ? ShardsByMode.of(values.get(Keys.MODE)) : named;
     }
 
@@ -250,7 +256,8 @@ public record ServerConfig(
         if (!host.isEmpty())
             return HostNames.resolved(new Address(host, broker.port()), values.source(Keys.BROKER_HOST));
         if (WILDCARDS.contains(broker.host())) {
-            throw new ConfigException("broker-listen " + broker + " is a wildcard address: set broker-host to an address that clients can reach");
+            throw new ConfigException("broker-listen " + broker
+                    + " is a wildcard address: set broker-host to an address that clients can reach");
         }
         return broker;
     }
@@ -264,7 +271,10 @@ public record ServerConfig(
             boolean isElsewhere =
                     !member.getKey().equals(values.get(Keys.NODE)) && !HostNames.isLoopback(member.getValue());
             if (!isElsewhere) continue;
-            throw new ConfigException("the advertised address " + own + " (" + values.source(Keys.BROKER_LISTEN) + ") is reachable only from this machine, but member " + member.getKey() + " is at " + member.getValue() + ": set broker-listen and namesrv-listen to an address" + " that clients can reach, or set broker-host = " + own.host() + " if all clients run here");
+            throw new ConfigException("the advertised address " + own + " (" + values.source(Keys.BROKER_LISTEN)
+                    + ") is reachable only from this machine, but member " + member.getKey() + " is at "
+                    + member.getValue() + ": set broker-listen and namesrv-listen to an address"
+                    + " that clients can reach, or set broker-host = " + own.host() + " if all clients run here");
         }
     }
 

@@ -12,11 +12,8 @@ import java.util.stream.Stream;
 
 /// Keys for zones and leader placement. See `docs/zones.md`.
 final class SiteKeys {
-    static final Key<String> ZONE = new Key<>(
-            "zone",
-            "",
-            "raft: this node's failure domain (zone, room or rack)",
-            SiteKeys::zone);
+    static final Key<String> ZONE =
+            new Key<>("zone", "", "raft: this node's failure domain (zone, room or rack)", SiteKeys::zone);
 
     static final Key<Boolean> ACK_ZONES = new Key<>(
             "ack-zones",
@@ -32,10 +29,7 @@ final class SiteKeys {
             .live();
 
     static final Key<Boolean> MAY_LEAD = new Key<>(
-                    "may-lead",
-                    "true",
-                    "raft: if false, lead only until another node can",
-                    BooleanWords::parse)
+                    "may-lead", "true", "raft: if false, lead only until another node can", BooleanWords::parse)
             .live();
 
     static final Key<Boolean> YIELD_WHEN_SLOW = new Key<>(

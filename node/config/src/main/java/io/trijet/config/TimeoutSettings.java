@@ -11,14 +11,14 @@ import java.time.Duration;
 /// defaults. Pure.
 record TimeoutSettings(Duration heartbeat, Duration minElection, Duration maxElection) {
     private static final Duration LONGEST_HEARTBEAT = Duration.ofMillis(500);
-    private static final int LEAST_HEARTBEATS = 3;
+    private static final int MIN_HEARTBEATS = 3;
 
     TimeoutSettings {
         if (heartbeat.compareTo(Duration.ofMillis(10)) < 0 || heartbeat.compareTo(LONGEST_HEARTBEAT) > 0)
             throw new IllegalArgumentException("heartbeat must be 10ms to " + LONGEST_HEARTBEAT.toMillis() + "ms, was "
                     + heartbeat.toMillis() + "ms");
-        if (minElection.compareTo(heartbeat.multipliedBy(LEAST_HEARTBEATS)) < 0)
-            throw new IllegalArgumentException("election-timeout-min must be at least " + LEAST_HEARTBEATS
+        if (minElection.compareTo(heartbeat.multipliedBy(MIN_HEARTBEATS)) < 0)
+            throw new IllegalArgumentException("election-timeout-min must be at least " + MIN_HEARTBEATS
                     + " heartbeats of " + heartbeat.toMillis() + "ms, was " + minElection.toMillis() + "ms");
         if (maxElection.multipliedBy(2).compareTo(minElection.multipliedBy(3)) < 0)
             throw new IllegalArgumentException("election-timeout-max must be at least 1.5 times election-timeout-min "

@@ -17,8 +17,7 @@ import java.util.function.Function;
 public final class TlsKeys {
     private static final List<Key<?>> ALL = new ArrayList<>();
 
-    static final Key<Optional<Path>> CERTIFICATE = path(
-                    "tls-certificate", "PEM file with the node's certificate chain")
+    static final Key<Optional<Path>> CERTIFICATE = path("tls-certificate", "PEM file with the node's certificate chain")
             .alias("tls.server.certPath");
     static final Key<Optional<Path>> KEY =
             path("tls-key", "PEM file with the private key").alias("tls.server.keyPath");
@@ -27,7 +26,8 @@ public final class TlsKeys {
     static final Key<Optional<TlsMode>> CLIENTS = key(
                     "tls",
                     "",
-                    "client TLS: disabled, permissive (also plaintext) or enforcing;" + " default: permissive with a certificate, else disabled",
+                    "client TLS: disabled, permissive (also plaintext) or enforcing;"
+                            + " default: permissive with a certificate, else disabled",
                     TlsKeys::mode)
             .alias("tls.server.mode");
     static final Key<Optional<TlsMode>> MEMBERS = key(
@@ -48,9 +48,8 @@ public final class TlsKeys {
             "none",
             "the same for the control API, including probes and Prometheus",
             text -> Keys.choice(ClientAuth.class, text));
-    static final Key<Optional<Path>> TRUST = path(
-                    "tls-trust", "PEM file with the CAs of client certificates")
-            .alias("tls.server.trustCertPath");
+    static final Key<Optional<Path>> TRUST =
+            path("tls-trust", "PEM file with the CAs of client certificates").alias("tls.server.trustCertPath");
 
     private TlsKeys() {}
 
@@ -62,7 +61,8 @@ public final class TlsKeys {
         var certificate = values.get(CERTIFICATE);
         var key = values.get(KEY);
         if (certificate.isPresent() != key.isPresent())
-            throw new IllegalArgumentException("tls-certificate and tls-key must be set together: set both, or neither");
+            throw new IllegalArgumentException(
+                    "tls-certificate and tls-key must be set together: set both, or neither");
         var files = certificate.map(file ->
                 new CertificateFiles(file, key.orElseThrow(), values.get(KEY_PASSWORD_FILE), values.get(TRUST)));
         var clients = values.get(CLIENTS).orElse(files.isPresent() ? TlsMode.PERMISSIVE : TlsMode.DISABLED);

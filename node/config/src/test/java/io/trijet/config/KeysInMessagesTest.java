@@ -58,20 +58,20 @@ class KeysInMessagesTest {
     @Test
     void the_refusal_of_a_value_names_a_key() {
         var unnamed = new ArrayList<String>();
-        int refused = 0;
+        int rejected = 0;
         for (var key : Keys.all()) {
             for (var value : List.of("0", "-1", "1", "999999999", "0s")) {
                 try {
                     ServerConfig.of(Configuration.load(null, Map.of(), Map.of(key.name(), value)), "c");
                 } catch (ConfigException e) {
-                    refused++;
+                    rejected++;
                     var why = String.valueOf(e.getMessage());
                     if (KEYS.stream().noneMatch(why::contains)) unnamed.add(key.name() + " = " + value + ": " + why);
                 }
             }
         }
         assertThat(unnamed).isEmpty();
-        assertThat(refused).isGreaterThan(100);
+        assertThat(rejected).isGreaterThan(100);
     }
 
     private static List<String> named(String line) {

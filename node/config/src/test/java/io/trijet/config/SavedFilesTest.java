@@ -186,10 +186,10 @@ class SavedFilesTest {
                 "controllerAddr = 127.0.0.1:9878 | controllerAddr: the nodes elect their leader | mode = raft",
                 "enableAcl = true | enableAcl: plain_acl.yml of RocketMQ 4 is not read | write authentication = enforcing",
             })
-    void another_role_is_refused_with_its_own_key(String line, String refusal, String advice) {
+    void another_role_is_refused_with_its_own_key(String line, String rejection, String advice) {
         assertThatThrownBy(() -> ServerConfig.of(saved(BROKER + line + "\n"), "c1"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(refusal)
+                .hasMessageContaining(rejection)
                 .hasMessageContaining(advice);
     }
 
@@ -250,9 +250,9 @@ class SavedFilesTest {
     void a_machine_that_is_no_member_or_several_is_none_of_them() throws Exception {
         var members = saved("members = a@10.0.0.1:1,b@10.0.0.2:1,c@10.0.0.2:2\nnode = a\n")
                 .get(Keys.MEMBERS);
-        assertThat(OwnMember.of(members, "10.0.0.1"::equals))
+        assertThat(LocalMember.of(members, "10.0.0.1"::equals))
                 .hasValueSatisfying(own -> assertThat(own.getKey()).isEqualTo(new NodeId("a")));
-        assertThat(OwnMember.of(members, "10.0.0.2"::equals)).isEmpty();
-        assertThat(OwnMember.of(members, "10.0.0.3"::equals)).isEmpty();
+        assertThat(LocalMember.of(members, "10.0.0.2"::equals)).isEmpty();
+        assertThat(LocalMember.of(members, "10.0.0.3"::equals)).isEmpty();
     }
 }

@@ -40,28 +40,32 @@ public final class AccessRule {
     }
 
     /// The reason a request is rejected, with an HTTP status and a hint on what to do.
-    public record Refusal(int status, String title, String why, String hint) {}
+    public record Rejection(int status, String title, String why, String hint) {}
 
     /// Empty if the request names this server, or an address.
-    public Optional<Refusal> refuseHost(RequestSource source) {
+    public Optional<Rejection> rejectHost(RequestSource source) {
         var name = source.hostName();
         boolean isKnown = name.equals("localhost")
                 || ownHosts.contains(name)
                 || isPublicName(name)
                 || LITERAL.matcher(name).matches();
         if (isKnown) return Optional.empty();
-        return Optional.of(new Refusal(
+        return Optional.of(new Rejection(
                 403,
                 "Unknown host",
                 "'" + name + "' is not a known name of this server",
-                "use its IP address, its machine's host name, or the name in" + " its configuration; behind a proxy a node needs http-public-url"));
+                "use its IP address, its machine's host name, or the name in"
+                        + " its configuration; behind a proxy a node needs http-public-url"));
     }
 
     /// Empty if no page of another site sent the request.
-    public Optional<Refusal> refusePage(RequestSource source) {
+    public Optional<Rejection> rejectPage(RequestSource source) {
         if (!isCrossSite(source)) return Optional.empty();
-        return Optional.of(new Refusal(
-                403, "Foreign origin", "the request comes from a page of another site", "send the request to this server directly"));
+        return Optional.of(new Rejection(
+                403,
+                "Foreign origin",
+                "the request comes from a page of another site",
+                "send the request to this server directly"));
     }
 
     /// A proxy may replace `Host`, so the public origin is accepted with any. With the public host no other origin is:

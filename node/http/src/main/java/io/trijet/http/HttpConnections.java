@@ -109,11 +109,11 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
 
     /// If all connections are taken, closes the one that has waited longest for its peer, and for longer than
     /// this.
-    private void makeRoom(long leastNanos) {
+    private void makeRoom(long minNanos) {
         if (open.size() < limits.connections()) return;
         long now = System.nanoTime();
         open.stream()
-                .filter(wait -> wait.waitedNanos(now) > leastNanos)
+                .filter(wait -> wait.waitedNanos(now) > minNanos)
                 .max(Comparator.comparingLong(wait -> wait.waitedNanos(now)))
                 .ifPresent(this::close);
     }

@@ -15,7 +15,7 @@ record RequestStart(String text) {
     static final RequestStart NOTHING = new RequestStart("");
 
     /// As much as the library takes of a request's headers.
-    private static final int MOST_BYTES = 16 << 10;
+    private static final int MAX_BYTES = 16 << 10;
     /// A method and a space, or the beginning of that.
     private static final Pattern POSSIBLE =
             Pattern.compile("(?s)[A-Za-z0-9!#$%&'*+.^_`|~-]{0,32}|" + "[A-Za-z0-9!#$%&'*+.^_`|~-]{1,32}[ \r\n].*");
@@ -39,7 +39,7 @@ record RequestStart(String text) {
 
     /// True if more has to come before the library can have it.
     boolean isPartial() {
-        if (text.length() >= MOST_BYTES) return false;
+        if (text.length() >= MAX_BYTES) return false;
         return text.indexOf('\n') < 0 || (isOld() && !text.contains(END_OF_HEADERS));
     }
 

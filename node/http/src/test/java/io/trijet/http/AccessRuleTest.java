@@ -34,7 +34,7 @@ class AccessRuleTest {
         "'', false",
     })
     void only_addresses_and_own_names_are_asked(String host, boolean isServed) {
-        assertThat(RULE.refuseHost(new RequestSource(host, "", "", false)).isEmpty())
+        assertThat(RULE.rejectHost(new RequestSource(host, "", "", false)).isEmpty())
                 .isEqualTo(isServed);
     }
 
@@ -54,7 +54,7 @@ class AccessRuleTest {
         "'',                          cross-site,  false",
     })
     void no_page_of_another_site_is_obeyed(String origin, String site, boolean isServed) {
-        assertThat(RULE.refusePage(new RequestSource("localhost:8071", origin, site, false))
+        assertThat(RULE.rejectPage(new RequestSource("localhost:8071", origin, site, false))
                         .isEmpty())
                 .isEqualTo(isServed);
     }
@@ -105,7 +105,7 @@ class AccessRuleTest {
             String host, String origin, String site, boolean isServed) {
         var rule = behind("https://MQ.example.com:443/");
         var source = new RequestSource(host, origin, site, false);
-        assertThat(rule.refuseHost(source).or(() -> rule.refusePage(source)).isEmpty())
+        assertThat(rule.rejectHost(source).or(() -> rule.rejectPage(source)).isEmpty())
                 .isEqualTo(isServed);
     }
 

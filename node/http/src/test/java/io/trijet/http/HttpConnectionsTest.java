@@ -84,7 +84,7 @@ class HttpConnectionsTest {
     }
 
     /// What comes until `end` has come or the server closes.
-    private static String hear(Socket socket, String end) throws IOException {
+    private static String receive(Socket socket, String end) throws IOException {
         var text = new StringBuilder();
         while (!text.toString().endsWith(end)) {
             int next = socket.getInputStream().read();
@@ -107,7 +107,7 @@ class HttpConnectionsTest {
         start(new Limits(10, LONG, SHORT, LONG, 1));
         try (var socket = say(half)) {
             // Ends when the server closes.
-            hear(socket, "never");
+            receive(socket, "never");
             closed.acquire();
         }
     }
@@ -115,7 +115,7 @@ class HttpConnectionsTest {
     @Test
     void who_sends_nothing_is_closed_when_idle_for_too_long() throws Exception {
         start(new Limits(10, SHORT, LONG, LONG, 1));
-        hear(say(""), "never");
+        receive(say(""), "never");
         closed.acquire();
     }
 
@@ -132,18 +132,18 @@ class HttpConnectionsTest {
         var late = say("GET /late HTTP/1.1\r\nHost: x\r\n\r\n");
         isHandling.await();
         // Deadlines pass meanwhile, as this one shows.
-        hear(say("G"), "never");
+        receive(say("G"), "never");
         mayAnswer.countDown();
-        assertThat(hear(late, "late")).startsWith("HTTP/1.1 200");
+        assertThat(receive(late, "late")).startsWith("HTTP/1.1 200");
     }
 
     @Test
     void where_all_connections_wait_for_their_peers_a_caller_is_still_answered() throws Exception {
-        int most = 8;
-        start(new Limits(most, LONG, LONG, LONG, 1));
-        for (int i = 0; i < 3 * most; i++) say(i % 2 == 0 ? "" : "GET /sm");
-        for (int i = 0; i < most; i++) say("GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
-        assertThat(hear(say(WHOLE), "small")).startsWith("HTTP/1.1 200");
+        int max = 8;
+        start(new Limits(max, LONG, LONG, LONG, 1));
+        for (int i = 0; i < 3 * max; i++) say(i % 2 == 0 ? "" : "GET /sm");
+        for (int i = 0; i < max; i++) say("GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
+        assertThat(receive(say(WHOLE), "small")).startsWith("HTTP/1.1 200");
     }
 
     @Test
@@ -151,9 +151,9 @@ class HttpConnectionsTest {
         start(new Limits(2, LONG, LONG, LONG, 1));
         var late = say("GET /late HTTP/1.1\r\nHost: x\r\n\r\n");
         isHandling.await();
-        for (int i = 0; i < 5; i++) assertThat(hear(say(WHOLE), "small")).startsWith("HTTP/1.1 200");
+        for (int i = 0; i < 5; i++) assertThat(receive(say(WHOLE), "small")).startsWith("HTTP/1.1 200");
         mayAnswer.countDown();
-        assertThat(hear(late, "late")).startsWith("HTTP/1.1 200");
+        assertThat(receive(late, "late")).startsWith("HTTP/1.1 200");
     }
 
     @ParameterizedTest
@@ -161,7 +161,7 @@ class HttpConnectionsTest {
     void a_head_is_answered_as_a_get_without_its_body(String path) throws Exception {
         start(Limits.standard(10));
         var caller = say("HEAD " + path + " HTTP/1.1\r\nHost: x\r\n\r\n" + WHOLE);
-        var answers = hear(caller, "\r\n\r\nsmall");
+        var answers = receive(caller, "\r\n\r\nsmall");
         assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(3);
         assertThat(answers.indexOf("\r\n\r\nHTTP/1.1 200")).isPositive();
     }
@@ -172,10 +172,10 @@ class HttpConnectionsTest {
         start(new Limits(10, LONG, LONG, LONG, 1));
         for (var method : List.of("GET", "HEAD")) {
             var caller = say(method + " /small HTTP/1.1\r\nHost: x\r\nConnection: " + option + "\r\n\r\n");
-            assertThat(hear(caller, "never")).startsWith("HTTP/1.1 200");
+            assertThat(receive(caller, "never")).startsWith("HTTP/1.1 200");
         }
         var two = say("GET /small HTTP/1.1\r\nHost: x\r\nConnection: " + option + "\r\n\r\n" + WHOLE);
-        assertThat(hear(two, "never")).containsOnlyOnce("HTTP/1.1 200");
+        assertThat(receive(two, "never")).containsOnlyOnce("HTTP/1.1 200");
     }
 
     @Test
@@ -183,9 +183,9 @@ class HttpConnectionsTest {
         start(new Limits(10, LONG, LONG, LONG, 1));
         var headers = List.of("Host: x", "Connection: close", "Content-Length: 4", "Expect: 100-continue");
         var caller = say("POST /body HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n");
-        assertThat(hear(caller, "\r\n\r\n")).startsWith("HTTP/1.1 100");
+        assertThat(receive(caller, "\r\n\r\n")).startsWith("HTTP/1.1 100");
         caller.getOutputStream().write("text".getBytes(StandardCharsets.UTF_8));
-        assertThat(hear(caller, "never")).startsWith("HTTP/1.1 200").endsWith("text");
+        assertThat(receive(caller, "never")).startsWith("HTTP/1.1 200").endsWith("text");
     }
 
     /// HAProxy's checks, nginx before 1.29.7, `ab`: with and without a host, and with bytes one by one.
@@ -198,12 +198,12 @@ class HttpConnectionsTest {
             })
     void http_1_0_is_answered_and_the_connection_ends(String request) throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
-        assertThat(hear(say(request), "never")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\nsmall");
+        assertThat(receive(say(request), "never")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\nsmall");
         var slow = say("");
         slow.setTcpNoDelay(true);
         for (byte next : request.getBytes(StandardCharsets.UTF_8))
             slow.getOutputStream().write(next);
-        assertThat(hear(slow, "never")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\nsmall");
+        assertThat(receive(slow, "never")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\nsmall");
     }
 
     /// Proxies ask so. A body that is taken for a request would lack their headers, and pass for a local one.
@@ -212,7 +212,7 @@ class HttpConnectionsTest {
     void a_last_request_ends_the_connection_also_if_its_body_was_not_read(String body) throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
         var head = "POST /unread HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length();
-        assertThat(hear(say(head + "\r\n\r\n" + body), "never"))
+        assertThat(receive(say(head + "\r\n\r\n" + body), "never"))
                 .startsWith("HTTP/1.1 401")
                 .doesNotContain("HTTP/1.1 200");
     }
@@ -220,11 +220,11 @@ class HttpConnectionsTest {
     @Test
     void http_1_0_gets_no_chunks() throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
-        var answer = hear(say("GET /streamed HTTP/1.0\r\n\r\n"), "never");
+        var answer = receive(say("GET /streamed HTTP/1.0\r\n\r\n"), "never");
         assertThat(answer.toLowerCase(Locale.ROOT)).doesNotContain("transfer-encoding");
         var lines = answer.substring(answer.indexOf("\r\n\r\n") + 4).split("\n", -1);
         assertThat(lines).hasSize(1_001).startsWith("line 0", "line 1").endsWith("line 999", "");
-        assertThat(hear(say("HEAD /streamed HTTP/1.0\r\n\r\n"), "never")).endsWith("\r\n\r\n");
+        assertThat(receive(say("HEAD /streamed HTTP/1.0\r\n\r\n"), "never")).endsWith("\r\n\r\n");
     }
 
     /// A greeting of TLS, a frame of RocketMQ, noise.
@@ -232,7 +232,7 @@ class HttpConnectionsTest {
     @ValueSource(strings = {"\u0016\u0003\u0001\u0002", "\u0000\u0000\u0001\u0005\u0000", "\u007f", " GET", "AB\u0001"})
     void what_is_no_request_is_closed_at_once(String bytes) throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
-        assertThat(hear(say(bytes), "never")).isEmpty();
+        assertThat(receive(say(bytes), "never")).isEmpty();
         assertThat(closed.availablePermits()).isZero();
     }
 }

@@ -29,7 +29,7 @@ final class ChannelReceivers {
     }
 
     /// All of them.
-    void tell(Consumer<Receiver> what) {
+    void report(Consumer<Receiver> what) {
         for (var each : receivers.values()) EventLoops.deliver(each.lane(), () -> what.accept(each.receiver()));
     }
 

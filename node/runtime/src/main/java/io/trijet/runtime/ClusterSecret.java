@@ -34,10 +34,13 @@ public final class ClusterSecret {
     /// Reads a file that only its owner may read. All its bytes count, except for white space at the end.
     public static ClusterSecret read(Path file) throws IOException {
         if (!Files.exists(file))
-            throw new IOException("secret file " + file + " does not exist: create it once with 'openssl rand -hex 32'," + " with mode 600, and copy it to every node");
-        var bytes = OwnersFile.read("secret file", file).stripTrailing().getBytes(StandardCharsets.ISO_8859_1);
+            throw new IOException("secret file " + file + " does not exist: create it once with 'openssl rand -hex 32',"
+                    + " with mode 600, and copy it to every node");
+        var bytes = SecretFile.read("secret file", file).stripTrailing().getBytes(StandardCharsets.ISO_8859_1);
         if (bytes.length < SHORTEST_BYTES) {
-            throw new IOException("secret file " + file + " has " + bytes.length + " bytes, but at least " + SHORTEST_BYTES + " are required: fill it with random text, for example from openssl rand -hex 32");
+            throw new IOException(
+                    "secret file " + file + " has " + bytes.length + " bytes, but at least " + SHORTEST_BYTES
+                            + " are required: fill it with random text, for example from openssl rand -hex 32");
         }
         return new ClusterSecret(bytes);
     }

@@ -37,7 +37,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     private final FileStore store;
     private final NewFiles newFiles;
     private final FsyncThread flusher;
-    private final FsyncThread.Forceable names = this::forceNames;
+    private final FsyncThread.Syncable names = this::fsyncNames;
 
     /// Kept open until `close`: POSIX drops a process's lock as soon as it closes *any* descriptor of the
     /// file, so no other code here closes one.
@@ -60,7 +60,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         if (!Files.isDirectory(absolute)) {
             NewFiles.createDirectories(absolute);
             var parent = absolute.getParent();
-            if (parent != null) forceDirectory(parent);
+            if (parent != null) fsyncDirectory(parent);
         }
         return new FileDisk(absolute, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
@@ -127,7 +127,7 @@ public final class FileDisk implements Disk, AutoCloseable {
             channel.force(true);
         }
         Files.move(replacing, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        forceNames();
+        fsyncNames();
     }
 
     @Override
@@ -146,16 +146,16 @@ public final class FileDisk implements Disk, AutoCloseable {
     }
 
     @Override
-    public void forceNames() throws IOException {
-        forceDirectory(directory);
+    public void fsyncNames() throws IOException {
+        fsyncDirectory(directory);
     }
 
     @Override
-    public void forceNames(Lane lane, Forced forced) {
-        flusher.force(names, lane, forced);
+    public void fsyncNames(Lane lane, Fsynced fsynced) {
+        flusher.fsync(names, lane, fsynced);
     }
 
-    private static void forceDirectory(Path directory) throws IOException {
+    private static void fsyncDirectory(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

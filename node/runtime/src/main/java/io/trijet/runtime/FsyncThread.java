@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// all because it begins after them. The thread starts with the first request and is never interrupted.
 final class FsyncThread {
     /// A file, or the names in a directory.
-    interface Forceable {
+    interface Syncable {
         /// Returns when everything before the call survives a power cut.
-        void force() throws IOException;
+        void fsync() throws IOException;
     }
 
     /// One request with its callback.
-    private record Request(Forceable file, Lane lane, Forced forced) {}
+    private record Request(Syncable file, Lane lane, Fsynced forced) {}
 
     private final LinkedBlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -30,8 +30,8 @@ final class FsyncThread {
         this.name = name;
     }
 
-    void force(Forceable file, Lane lane, Forced forced) {
-        requests.add(new Request(file, lane, forced));
+    void fsync(Syncable file, Lane lane, Fsynced fsynced) {
+        requests.add(new Request(file, lane, fsynced));
         if (started.compareAndSet(false, true)) {
             Thread.ofPlatform().name("flush-" + name).daemon(true).start(this::run);
         }
@@ -65,7 +65,7 @@ final class FsyncThread {
 
     private static void serve(Iterable<Request> sameFile) {
         try {
-            sameFile.iterator().next().file().force();
+            sameFile.iterator().next().file().fsync();
             for (var request : sameFile) request.lane().post(request.forced()::done);
         } catch (IOException e) {
             for (var request : sameFile)

@@ -91,12 +91,13 @@ final class Handshake {
     }
 
     /// Returns why `hello` is rejected, or empty if it is accepted. Its claims are not authenticated yet.
-    static Optional<String> refusal(Hello hello, String clusterId, NodeId self) {
+    static Optional<String> rejection(Hello hello, String clusterId, NodeId self) {
         if (hello.version() != VERSION && hello.version() != VISIT) {
             return Optional.of("uses member protocol " + hello.version() + ", but this node uses " + VERSION);
         }
         if (!hello.clusterId().equals(clusterId)) {
-            return Optional.of("belongs to cluster id " + hello.clusterId() + ", but this node belongs to " + clusterId);
+            return Optional.of(
+                    "belongs to cluster id " + hello.clusterId() + ", but this node belongs to " + clusterId);
         }
         if (!hello.to().equals(self)) {
             return Optional.of("expects node " + hello.to() + ", but this node is " + self);

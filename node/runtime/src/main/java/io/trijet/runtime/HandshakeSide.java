@@ -21,7 +21,7 @@ abstract sealed class HandshakeSide {
         record Established(NodeId peer, Optional<byte[]> last, long sendSeed, long receiveSeed) implements Step {}
 
         /// Close the connection without an answer.
-        record Refused(String why) implements Step {}
+        record Rejected(String why) implements Step {}
     }
 
     final ClusterSecret secret;
@@ -84,12 +84,12 @@ abstract sealed class HandshakeSide {
             var known = challenge;
             if (known == null) {
                 if (message.length != Handshake.NONCE_BYTES)
-                    return new Step.Refused("its challenge has the wrong length");
+                    return new Step.Rejected("its challenge has the wrong length");
                 challenge = bound(message);
                 return new Step.Answer(Handshake.dialProof(secret, hello(), challenge));
             }
             boolean proven = ClusterSecret.same(message, Handshake.acceptProof(secret, hello(), known));
-            if (!proven) return new Step.Refused("failed to authenticate with the cluster secret");
+            if (!proven) return new Step.Rejected("failed to authenticate with the cluster secret");
             return new Step.Established(
                     hello.to(),
                     Optional.empty(),
@@ -134,13 +134,13 @@ abstract sealed class HandshakeSide {
 
         private Step greeted(byte[] message) {
             var decoded = Hello.decode(message);
-            if (decoded.isEmpty()) return new Step.Refused("does not use the member protocol");
-            var refusal = Handshake.refusal(decoded.get(), clusterId, self);
-            if (refusal.isPresent()) return new Step.Refused(refusal.get());
+            if (decoded.isEmpty()) return new Step.Rejected("does not use the member protocol");
+            var rejection = Handshake.rejection(decoded.get(), clusterId, self);
+            if (rejection.isPresent()) return new Step.Rejected(rejection.get());
             var from = decoded.get().from();
             boolean isVisit = decoded.get().version() == Handshake.VISIT;
             if (!isVisit && !mayDial.test(from))
-                return new Step.Refused("claims to be " + from + ", which is not expected to connect to this node");
+                return new Step.Rejected("claims to be " + from + ", which is not expected to connect to this node");
             hello = decoded.get();
             return new Step.Answer(Arrays.copyOf(nonce, nonce.length));
         }
@@ -149,7 +149,8 @@ abstract sealed class HandshakeSide {
             var transcript = known.encoded();
             var challenge = bound(nonce);
             if (!ClusterSecret.same(message, Handshake.dialProof(secret, transcript, challenge))) {
-                return new Step.Refused("claims to be " + known.from() + " but failed to authenticate with the cluster secret");
+                return new Step.Rejected(
+                        "claims to be " + known.from() + " but failed to authenticate with the cluster secret");
             }
             return new Step.Established(
                     known.from(),

@@ -42,6 +42,8 @@ public record MemberAddresses(
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(what + " has an unknown host: " + address, e);
         }
-        throw new IllegalArgumentException(what + " is " + address + ", which is not a loopback address: nodes that communicate" + " over a network need a shared secret, set secret-file");
+        throw new IllegalArgumentException(
+                what + " is " + address + ", which is not a loopback address: nodes that communicate"
+                        + " over a network need a shared secret, set secret-file");
     }
 }

@@ -32,7 +32,7 @@ final class MemberConnection extends ByteToMessageDecoder {
 
         /// The connection is about to be closed because of invalid data; `proven` is the peer if it had
         /// authenticated.
-        void refused(MemberConnection connection, boolean proven, String why);
+        void rejected(MemberConnection connection, boolean proven, String why);
 
         /// The connection is about to be closed because nothing arrived for too long.
         void silent(MemberConnection connection);
@@ -73,7 +73,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         outbox = loops.outbox(ctx.channel());
         long millis = limits.handshakeDeadline().toMillis();
         deadline = ctx.executor()
-                .schedule(() -> refuse("no handshake within " + millis + " ms"), millis, TimeUnit.MILLISECONDS);
+                .schedule(() -> reject("no handshake within " + millis + " ms"), millis, TimeUnit.MILLISECONDS);
         if (side instanceof HandshakeSide.Dialler dialler) sendHandshake(ctx, dialler.hello());
     }
 
@@ -90,7 +90,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         int limit = streams == null ? limits.handshakeBytes() : limits.frameBytes();
         if (length <= 0 || length > limit) {
             in.skipBytes(in.readableBytes());
-            refuse("sent a frame of length " + length + ", must be from 1 to " + limit);
+            reject("sent a frame of length " + length + ", must be from 1 to " + limit);
         } else if (in.readableBytes() - MemberFrame.LENGTH_BYTES >= length) {
             var frame = in.skipBytes(MemberFrame.LENGTH_BYTES).readSlice(length);
             if (ctx.channel().isActive()) handle(ctx, frame);
@@ -113,14 +113,14 @@ final class MemberConnection extends ByteToMessageDecoder {
             if (message.channel().equals(MemberSilence.CHANNEL)) silence.expect();
             else owner.received(this, known.peer(), message);
         } catch (BadFrameException e) {
-            refuse("sent an invalid frame: " + e.getMessage());
+            reject("sent an invalid frame: " + e.getMessage());
         }
     }
 
     private void shake(ChannelHandlerContext ctx, byte[] message) {
         switch (side.step(message)) {
             case Step.Answer(var bytes) -> sendHandshake(ctx, bytes);
-            case Step.Refused(var why) -> refuse(why);
+            case Step.Rejected(var why) -> reject(why);
             case Step.Established established -> {
                 established.last().ifPresent(last -> sendHandshake(ctx, last));
                 if (deadline != null) deadline.cancel(false);
@@ -183,8 +183,8 @@ final class MemberConnection extends ByteToMessageDecoder {
         close();
     }
 
-    private void refuse(String why) {
-        owner.refused(this, streams != null, why);
+    private void reject(String why) {
+        owner.rejected(this, streams != null, why);
         close();
     }
 
@@ -199,7 +199,7 @@ final class MemberConnection extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         // A killed process shows up as a reset; `closed` reports that.
-        if (!(cause instanceof IOException)) owner.refused(this, streams != null, cause.toString());
+        if (!(cause instanceof IOException)) owner.rejected(this, streams != null, cause.toString());
         var _ = ctx.close();
     }
 }

@@ -53,7 +53,8 @@ final class MemberFrame {
         }
         int channelLength = frame.getUnsignedByte(covered);
         int message = covered + 1 + channelLength;
-        if (message > frame.writerIndex()) throw new BadFrameException("the channel name extends past the end of the frame");
+        if (message > frame.writerIndex())
+            throw new BadFrameException("the channel name extends past the end of the frame");
         var channel = frame.toString(covered + 1, channelLength, StandardCharsets.UTF_8);
         return new Received(channel, MemorySegment.ofBuffer(frame.nioBuffer(message, frame.writerIndex() - message)));
     }

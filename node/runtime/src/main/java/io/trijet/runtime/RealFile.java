@@ -2,7 +2,7 @@
 package io.trijet.runtime;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 ///
 /// A failed fsync is final: every later fsync of this file fails without a system call. Uses fdatasync, which includes
 /// the size if that is needed to read the data back.
-final class RealFile implements DiskFile, FsyncThread.Forceable {
+final class RealFile implements DiskFile, FsyncThread.Syncable {
     private final Path path;
     private final String name;
     private final FileChannel channel;
@@ -58,7 +58,7 @@ final class RealFile implements DiskFile, FsyncThread.Forceable {
     }
 
     @Override
-    public void force() throws IOException {
+    public void fsync() throws IOException {
         if (broken.get()) throw new IOException("an earlier fsync of file " + name + " failed");
         try {
             channel.force(false);
@@ -69,8 +69,8 @@ final class RealFile implements DiskFile, FsyncThread.Forceable {
     }
 
     @Override
-    public void force(Lane lane, Forced forced) {
-        flusher.force(this, lane, forced);
+    public void fsync(Lane lane, Fsynced fsynced) {
+        flusher.fsync(this, lane, fsynced);
     }
 
     @Override

@@ -18,7 +18,7 @@ import io.trijet.runtime.HandshakeSide.Acceptor;
 import io.trijet.runtime.HandshakeSide.Dialler;
 import io.trijet.runtime.MemberFrame.Received;
 import io.trijet.runtime.metrics.ServerMetric;
-import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.ChannelBinding;
 import io.trijet.runtime.tls.PortTls;
 import io.trijet.runtime.tls.TlsMode;
@@ -52,12 +52,12 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private final ClusterSecret secret;
     private final MemberLimits limits;
     private final Meter meter;
-    private final RefusalLog refusals;
+    private final RejectionLog rejections;
     private final SecureRandom random = new SecureRandom();
     /// Changed on the loop.
     private final Map<NodeId, MemberLink> links = new ConcurrentSkipListMap<>();
     private final ChannelReceivers receivers;
-    private final Visits visits;
+    private final JoinConnections visits;
     private int unproven;
     private boolean closed;
     private boolean dials;
@@ -73,9 +73,9 @@ public final class TcpNetwork implements Network, AutoCloseable {
         this.secret = addresses.secret().orElseGet(ClusterSecret::none);
         this.limits = limits;
         this.meter = meter;
-        this.refusals = new RefusalLog(LOG, clock);
+        this.rejections = new RejectionLog(LOG, clock);
         this.receivers = new ChannelReceivers(meter);
-        this.visits = new Visits(addresses, limits);
+        this.visits = new JoinConnections(addresses, limits);
         addresses.members().forEach((node, address) -> {
             if (!node.equals(addresses.self())) links.put(node, new MemberLink(node, address, limits));
         });
@@ -204,7 +204,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
                 var address = InetAddress.getByName(link.address.host());
                 loop.execute(() -> connect(link, new InetSocketAddress(address, link.address.port())));
             } catch (UnknownHostException e) {
-                refusals.refused("member not found node=" + link.peer, link.address, "unknown host");
+                rejections.rejected("member not found node=" + link.peer, link.address, "unknown host");
                 loop.execute(() -> dialLater(link));
             }
         });
@@ -242,7 +242,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private void accept(Channel channel) {
         if (unproven >= limits.unproven()) {
             meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
-            refusals.refused("member connection rejected", channel.remoteAddress(), "too many unauthenticated connections");
+            rejections.rejected(
+                    "member connection rejected", channel.remoteAddress(), "too many unauthenticated connections");
             var _ = channel.close();
             return;
         }
@@ -261,8 +262,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private void plain(Channel channel) {
         if (tls.mode() == TlsMode.PERMISSIVE) return;
         meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
-        refusals.refused(
-                "member connection rejected", channel.remoteAddress(), "plaintext connection, but member-tls = enforcing");
+        rejections.rejected(
+                "member connection rejected",
+                channel.remoteAddress(),
+                "plaintext connection, but member-tls = enforcing");
     }
 
     private boolean mayDial(NodeId node) {
@@ -324,7 +327,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
                 receivers.deliver(peer, message);
                 return;
             }
-            refused(connection, true, peer + " is not a member, but sent on channel " + message.channel());
+            rejected(connection, true, peer + " is not a member, but sent on channel " + message.channel());
             connection.close();
         }
 
@@ -338,9 +341,9 @@ public final class TcpNetwork implements Network, AutoCloseable {
         }
 
         @Override
-        public void refused(MemberConnection connection, boolean proven, String why) {
+        public void rejected(MemberConnection connection, boolean proven, String why) {
             meter.add(proven ? ServerMetric.MEMBER_FRAMES_REFUSED : ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
-            refusals.refused("member connection rejected", connection.remote(), why);
+            rejections.rejected("member connection rejected", connection.remote(), why);
         }
 
         @Override
@@ -357,17 +360,17 @@ public final class TcpNetwork implements Network, AutoCloseable {
         if (old != null) {
             meter.add(ServerMetric.MEMBER_CONNECTIONS_REPLACED, 1);
             old.close();
-            receivers.tell(receiver -> receiver.lost(link.peer));
+            receivers.report(receiver -> receiver.lost(link.peer));
         }
         connected("member connected", link);
-        receivers.tell(receiver -> receiver.connected(link.peer));
+        receivers.report(receiver -> receiver.connected(link.peer));
     }
 
     private void down(MemberLink link, MemberConnection connection) {
         if (link.connection != connection) return; // It was replaced, which has been told.
         link.connection = null;
         connected("member lost", link);
-        receivers.tell(receiver -> receiver.lost(link.peer));
+        receivers.report(receiver -> receiver.lost(link.peer));
     }
 
     private void connected(String what, MemberLink link) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -94,7 +94,7 @@ class FileDiskTest {
     void a_new_file_holds_zeros_and_what_was_written() throws Exception {
         try (var file = disk.create("0000", 4096)) {
             file.write(10, bytes("hello"));
-            file.force();
+            file.fsync();
             var read = MemorySegment.ofArray(new byte[7]);
             file.read(9, read);
             assertThat(text(read)).isEqualTo("\0hello\0");
@@ -152,7 +152,7 @@ class FileDiskTest {
         assertThat(disk.names()).containsExactly("b");
         disk.delete("b");
         disk.delete("b");
-        disk.forceNames();
+        disk.fsyncNames();
         assertThat(disk.exists("b")).isFalse();
         assertThat(disk.directory("sub").exists("c")).isTrue();
     }
@@ -188,11 +188,11 @@ class FileDiskTest {
                 var two = disk.create("2", 4096)) {
             var lane = loops.lane("broker-a");
             for (int i = 0; i < 50; i++) {
-                var forced = forced(done, Integer.toString(i), lane);
+                var fsynced = fsynced(done, Integer.toString(i), lane);
                 switch (i % 4) {
-                    case 0 -> one.force(lane, forced);
-                    case 1 -> disk.forceNames(lane, forced);
-                    default -> two.force(lane, forced);
+                    case 0 -> one.fsync(lane, fsynced);
+                    case 1 -> disk.fsyncNames(lane, fsynced);
+                    default -> two.fsync(lane, fsynced);
                 }
             }
             var order = new ArrayList<String>();
@@ -210,18 +210,18 @@ class FileDiskTest {
             var lane = loops.lane("broker-a");
             var file = disk.create("1", 4096);
             file.close();
-            file.force(lane, forced(done, "first", lane));
-            file.force(lane, forced(done, "second", lane));
+            file.fsync(lane, fsynced(done, "first", lane));
+            file.fsync(lane, fsynced(done, "second", lane));
             assertThat(List.of(
                             String.valueOf(done.poll(10, TimeUnit.SECONDS)),
                             String.valueOf(done.poll(10, TimeUnit.SECONDS))))
                     .containsExactly("first failed", "second failed");
-            assertThatThrownBy(file::force).hasMessageContaining("an earlier force of file 1 failed");
+            assertThatThrownBy(file::fsync).hasMessageContaining("an earlier force of file 1 failed");
         }
     }
 
-    private static Forced forced(BlockingQueue<String> done, String name, EventLoopLane lane) {
-        return new Forced() {
+    private static Fsynced fsynced(BlockingQueue<String> done, String name, EventLoopLane lane) {
+        return new Fsynced() {
             @Override
             public void done() {
                 done.add(lane.isCurrent() ? name : "off the lane");

@@ -45,9 +45,9 @@ class HandshakeTest {
         return (Step.Established) step;
     }
 
-    private static String refusal(Step step) {
-        assertThat(step).isInstanceOf(Step.Refused.class);
-        return ((Step.Refused) step).why();
+    private static String rejection(Step step) {
+        assertThat(step).isInstanceOf(Step.Rejected.class);
+        return ((Step.Rejected) step).why();
     }
 
     @Test
@@ -69,7 +69,7 @@ class HandshakeTest {
         var acceptor = acceptor(SECRET, 2);
         var challenge = answer(acceptor.step(dialler.hello()));
         assertThat(challenge).isEqualTo(nonce(2));
-        assertThat(refusal(acceptor.step(answer(dialler.step(challenge))))).contains("n0", "could not prove");
+        assertThat(rejection(acceptor.step(answer(dialler.step(challenge))))).contains("n0", "could not prove");
     }
 
     @Test
@@ -78,7 +78,7 @@ class HandshakeTest {
         var challenge = nonce(2);
         answer(dialler.step(challenge));
         var pretended = Handshake.acceptProof(secret("a guess that is wrong"), dialler.hello(), challenge);
-        assertThat(refusal(dialler.step(pretended))).contains("could not prove");
+        assertThat(rejection(dialler.step(pretended))).contains("could not prove");
     }
 
     @Test
@@ -91,7 +91,7 @@ class HandshakeTest {
 
         var second = acceptor(SECRET, 3);
         answer(second.step(hello));
-        assertThat(refusal(second.step(proof))).contains("could not prove");
+        assertThat(rejection(second.step(proof))).contains("could not prove");
     }
 
     @Test
@@ -99,36 +99,36 @@ class HandshakeTest {
         var dialler = new Dialler(SECRET, nonce(1), () -> new byte[] {1}, "c1", N0, N1);
         var acceptor = new Acceptor(SECRET, nonce(2), () -> new byte[] {2}, "c1", N1, Predicate.isEqual(N0));
         var passedOn = answer(dialler.step(answer(acceptor.step(dialler.hello()))));
-        assertThat(refusal(acceptor.step(passedOn))).contains("could not prove");
+        assertThat(rejection(acceptor.step(passedOn))).contains("could not prove");
     }
 
     @Test
     void ones_own_proof_is_not_accepted_back() {
         var dialler = dialler(SECRET, "c1", 1);
         var proof = answer(dialler.step(nonce(2)));
-        assertThat(refusal(dialler.step(proof))).contains("could not prove");
+        assertThat(rejection(dialler.step(proof))).contains("could not prove");
     }
 
     @Test
     void another_cluster_another_target_and_an_unexpected_node_are_refused_without_an_answer() {
-        assertThat(refusal(acceptor(SECRET, 2).step(dialler(SECRET, "c2", 1).hello())))
+        assertThat(rejection(acceptor(SECRET, 2).step(dialler(SECRET, "c2", 1).hello())))
                 .contains("cluster id c2");
         var misdirected = new Dialler(SECRET, nonce(1), () -> new byte[0], "c1", N0, new NodeId("n2"));
-        assertThat(refusal(acceptor(SECRET, 2).step(misdirected.hello()))).contains("looks for node n2");
+        assertThat(rejection(acceptor(SECRET, 2).step(misdirected.hello()))).contains("looks for node n2");
         var stranger = new Dialler(SECRET, nonce(1), () -> new byte[0], "c1", new NodeId("n7"), N1);
-        assertThat(refusal(acceptor(SECRET, 2).step(stranger.hello()))).contains("n7");
+        assertThat(rejection(acceptor(SECRET, 2).step(stranger.hello()))).contains("n7");
     }
 
     @Test
     void bytes_that_are_no_greeting_are_refused() {
         var hello = dialler(SECRET, "c1", 1).hello();
         for (int length = 0; length < hello.length; length++) {
-            assertThat(refusal(acceptor(SECRET, 2).step(Arrays.copyOf(hello, length))))
+            assertThat(rejection(acceptor(SECRET, 2).step(Arrays.copyOf(hello, length))))
                     .contains("does not use the member protocol");
         }
-        assertThat(refusal(acceptor(SECRET, 2).step("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8))))
+        assertThat(rejection(acceptor(SECRET, 2).step("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8))))
                 .contains("does not use the member protocol");
-        assertThat(refusal(dialler(SECRET, "c1", 1).step(new byte[31]))).contains("wrong length");
+        assertThat(rejection(dialler(SECRET, "c1", 1).step(new byte[31]))).contains("wrong length");
     }
 
     @Test

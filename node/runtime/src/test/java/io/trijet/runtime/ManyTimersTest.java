@@ -26,7 +26,7 @@ final class ManyTimersTest {
     private static final int STEP = 10_000;
     private static final int DUE = 1_000;
     private static final long RECORD_BYTES = 1_024;
-    private static final long MOST_HEAP_BYTES = 200L << 20;
+    private static final long MAX_HEAP_BYTES = 200L << 20;
 
     @TempDir
     Path directory;
@@ -80,7 +80,7 @@ final class ManyTimersTest {
                     (taken - asked) / 1_000,
                     due);
 
-            assertThat(heap).isLessThan(MOST_HEAP_BYTES);
+            assertThat(heap).isLessThan(MAX_HEAP_BYTES);
             assertThat(due).isEqualTo(DUE);
             assertThat(on(lane, index::pendingCount)).isEqualTo(COUNT);
             on(lane, () -> {

@@ -28,7 +28,7 @@ final class PageCacheTest {
                 var arena = Arena.ofConfined()) {
             var content = MemorySegment.ofArray(new byte[3 * STEP]).fill((byte) 7);
             file.write(0, content);
-            file.force();
+            file.fsync();
             var window = file.map(3 * STEP, arena);
             assertThat(window.mismatch(content)).isEqualTo(-1);
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class AuditFile {
     private static final String CHANGES = "audit";
     /// Denials also go to the node's log.
-    private static final String REFUSALS = "io.trijet.shard.access.AccessLog";
+    private static final String REJECTIONS = "io.trijet.shard.access.AccessLog";
 
     private static final FileSize LARGEST = FileSize.valueOf("64MB");
     private static final int DAYS = 90;
@@ -48,7 +48,7 @@ final class AuditFile {
         days.start();
         appender.start();
         log.getLogger(CHANGES).setAdditive(false);
-        for (var name : new String[] {CHANGES, REFUSALS}) replace(log.getLogger(name), appender);
+        for (var name : new String[] {CHANGES, REJECTIONS}) replace(log.getLogger(name), appender);
     }
 
     private static void replace(Logger logger, RollingFileAppender<ILoggingEvent> appender) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
-import io.trijet.config.HeapNeed;
+import io.trijet.config.HeapEstimate;
 import io.trijet.config.ServerConfig;
 import io.trijet.shard.config.LiveSettings.Changes;
 import org.slf4j.Logger;
@@ -20,6 +20,6 @@ final class ChangedSettings {
 
     private static void changed(ServerConfig config, Changes changes) {
         LogLevel.use(config.configuration().with(changes));
-        HeapNeed.shortage(config.node(), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
+        HeapEstimate.shortage(config.node(), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
     }
 }

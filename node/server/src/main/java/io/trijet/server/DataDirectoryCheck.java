@@ -16,12 +16,14 @@ record DataDirectoryCheck(FileDisk disk, Identity identity) {
     static DataDirectoryCheck of(Configuration values) throws ConfigException, IOException {
         var path = values.get(Keys.DATA);
         if (!Files.isDirectory(path)) {
-            throw new ConfigException("data directory " + path + " (" + values.source(Keys.DATA) + ") does not exist: is its disk mounted? Run 'trijet format' only for a new node");
+            throw new ConfigException("data directory " + path + " (" + values.source(Keys.DATA)
+                    + ") does not exist: is its disk mounted? Run 'trijet format' only for a new node");
         }
         var disk = FileDisk.at(path);
         var identity = DataDirectory.identity(disk);
         if (identity.isEmpty()) {
-            throw new ConfigException("data directory " + path + " (" + values.source(Keys.DATA) + ") is not formatted: is its disk mounted? Run 'trijet format' only for a new node");
+            throw new ConfigException("data directory " + path + " (" + values.source(Keys.DATA)
+                    + ") is not formatted: is its disk mounted? Run 'trijet format' only for a new node");
         }
         return new DataDirectoryCheck(disk, identity.get());
     }

@@ -31,7 +31,8 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
 
     /// Of a process that left no reason. A node that fails notes one, unless its disk does not take it.
     static LastFailure ofExit(int code, Instant now) {
-        if (code == Exit.INTERNAL) return new LastFailure(now, true, "the reason could not be written to the disk either");
+        if (code == Exit.INTERNAL)
+            return new LastFailure(now, true, "the reason could not be written to the disk either");
         return new LastFailure(now, false, "the process was killed or crashed, exit code " + code);
     }
 
@@ -69,7 +70,7 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
         return at + " " + (isOfDisk ? DISK : OTHER) + " " + reason.replaceAll("\\s+", " ");
     }
 
-    void tell(Meter meter) {
+    void report(Meter meter) {
         meter.set(
                 isOfDisk ? ServerMetric.LAST_DISK_FAILURE : ServerMetric.LAST_OTHER_FAILURE,
                 TimeUnit.SECONDS.toNanos(at.getEpochSecond()));
@@ -80,6 +81,7 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
         var remedy = isOfDisk
                 ? "check the kernel log, and replace the disk if it is the cause"
                 : "check the node's log and the kernel log";
-        return "this node exited at " + at + " because " + (isOfDisk ? "its disk failed: " : "of a failure: ") + reason + ". It has restarted; " + remedy + ". This warning remains until the node is shut down cleanly";
+        return "this node exited at " + at + " because " + (isOfDisk ? "its disk failed: " : "of a failure: ") + reason
+                + ". It has restarted; " + remedy + ". This warning remains until the node is shut down cleanly";
     }
 }

@@ -62,7 +62,7 @@ public final class Main {
             var tls = ApiTls.of(System.getenv());
             if (tls.isPresent()) tls.get().use();
         } catch (IOException e) {
-            return refuse(e);
+            return reject(e);
         }
         return new CommandLine(new Main())
                 .setExecutionStrategy(Main::execute)
@@ -90,15 +90,15 @@ public final class Main {
     }
 
     private static int exitFor(Exception e, CommandLine line) {
-        if (e instanceof ConfigException || e instanceof IOException) return refuse(e);
+        if (e instanceof ConfigException || e instanceof IOException) return reject(e);
         Object command = line.getCommand();
         if (command instanceof ServerCommand) LOG.error("failed exit={}", Exit.INTERNAL, e);
-        else if (e instanceof UncheckedIOException && e.getCause() instanceof IOException cause) return refuse(cause);
+        else if (e instanceof UncheckedIOException && e.getCause() instanceof IOException cause) return reject(cause);
         else InternalFailure.print(e, System.getenv(), line.getErr());
         return Exit.INTERNAL;
     }
 
-    private static int refuse(Exception e) {
+    private static int reject(Exception e) {
         reason(e).lines().forEach(line -> System.err.println("trijet: " + line));
         return Exit.CONFIGURATION;
     }
@@ -108,7 +108,8 @@ public final class Main {
         if (e instanceof AccessDeniedException denied) {
             var user = System.getProperty("user.name");
             var directory = Path.of(denied.getFile()).toAbsolutePath().getParent();
-            return "user " + user + " has no permission to open " + denied.getFile() + ": if the file belongs to this node, run 'chown -R " + user + ": " + directory + "' as root";
+            return "user " + user + " has no permission to open " + denied.getFile()
+                    + ": if the file belongs to this node, run 'chown -R " + user + ": " + directory + "' as root";
         }
         if (e instanceof NoSuchFileException missing) return "file not found: " + missing.getFile();
         return String.valueOf(e.getMessage());

@@ -85,7 +85,7 @@ public final class Node implements AutoCloseable {
     private final GrpcEntrance grpc;
     private final AtomicReference<ProcessFacts> facts;
     private final AtomicReference<BrokerNode> broker = new AtomicReference<>();
-    private final Beginning beginning;
+    private final Bootstrap bootstrap;
     private final ShardPorts ports;
     private final AddedBrokerNames addedNames;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -125,7 +125,7 @@ public final class Node implements AutoCloseable {
         this.registrations = registrations;
         this.archive = archive;
         this.facts = facts;
-        this.beginning = new Beginning(config, loops, network);
+        this.bootstrap = new Bootstrap(config, loops, network);
         this.ports = new ShardPorts(config, listener, this::handle);
         this.grpc = new GrpcEntrance(config, loops, tls, listener, meter);
         this.addedNames = new AddedBrokerNames(whenFailed);
@@ -200,17 +200,17 @@ public final class Node implements AutoCloseable {
                 whenFailed);
         handed.set(node);
         QuotaMetrics.register(
-                registry, () -> node.broker().map(BrokerNode::quotaExcesses).orElse(List.of()));
+                registry, () -> node.broker().map(BrokerNode::quotaViolations).orElse(List.of()));
         try {
             var probes = config.listening().health();
             if (probes.isPresent()) node.health = Optional.of(new HealthPort(probes.get(), queries, meter));
             node.member = network.listen();
-            node.beginning.await(environment);
+            node.bootstrap.await(environment);
             ChangedSettings.follow(config);
             var opened = new BrokerNode(config.node(), environment);
             for (var shard : opened.config().shards()) node.lanes.add(loops.lane(shard));
             node.broker.set(opened);
-            node.beginning.admit(opened, environment);
+            node.bootstrap.admit(opened, environment);
             node.liveness = liveness(config, queries);
             return node;
         } catch (IOException | RuntimeException e) {
@@ -223,7 +223,7 @@ public final class Node implements AutoCloseable {
         meter.set(ServerMetric.LAST_DISK_FAILURE, 0);
         meter.set(ServerMetric.LAST_OTHER_FAILURE, 0);
         var found = LastFailure.in(config.data());
-        found.ifPresent(failure -> failure.tell(meter));
+        found.ifPresent(failure -> failure.report(meter));
         return found;
     }
 
@@ -255,7 +255,7 @@ public final class Node implements AutoCloseable {
     }
 
     private static Optional<String> waitsFor(AtomicReference<Node> node) {
-        return Optional.ofNullable(node.get()).flatMap(known -> known.beginning.waitsFor());
+        return Optional.ofNullable(node.get()).flatMap(known -> known.bootstrap.waitsFor());
     }
 
     /// A blocked loop makes the node reject clients after the same delay as a lost quorum.

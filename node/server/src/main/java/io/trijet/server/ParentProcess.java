@@ -98,7 +98,7 @@ final class ParentProcess implements Watchdog.Nodes {
     }
 
     private void giveUp(int code, int quickDeaths) {
-        if (RestartRule.isRefusal(code))
+        if (RestartRule.isRejection(code))
             LOG.error("node rejected its configuration or data, not restarting it node={} exit={}", name, code);
         else LOG.error("node keeps dying, not restarting it node={} exit={} shortLives={}", name, code, quickDeaths);
     }

@@ -30,8 +30,7 @@ final class RunningSettings {
             // No node runs with it, and the values show why.
             return values.print();
         } catch (IOException e) {
-            return values.print() + "# runtime changes are not included: " + e.getMessage()
-                    + System.lineSeparator();
+            return values.print() + "# runtime changes are not included: " + e.getMessage() + System.lineSeparator();
         }
     }
 
@@ -41,13 +40,13 @@ final class RunningSettings {
                         config.node().self().name(),
                         NodeUrl.of(config, config.listening().http().host()));
         try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
-            var told = node.get("/v1/config").read(NodeSettings.class);
-            return new LiveSettings.Changes(from(NodeSettings.CLUSTER, told), from(NodeSettings.NODE, told));
+            var reported = node.get("/v1/config").read(NodeSettings.class);
+            return new LiveSettings.Changes(from(NodeSettings.CLUSTER, reported), from(NodeSettings.NODE, reported));
         }
     }
 
-    private static Map<String, String> from(String source, NodeSettings told) {
-        return told.settings().stream()
+    private static Map<String, String> from(String source, NodeSettings reported) {
+        return reported.settings().stream()
                 .filter(setting -> setting.source().equals(source))
                 .collect(Collectors.toMap(NodeSettings.Setting::key, NodeSettings.Setting::value));
     }

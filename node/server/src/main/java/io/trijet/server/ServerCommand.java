@@ -6,7 +6,7 @@ import io.trijet.broker.forming.StoredNodes;
 import io.trijet.config.AccessKeys;
 import io.trijet.config.ConfigException;
 import io.trijet.config.Configuration;
-import io.trijet.config.HeapNeed;
+import io.trijet.config.HeapEstimate;
 import io.trijet.config.Keys;
 import io.trijet.config.ServerConfig;
 import io.trijet.config.TlsKeys;
@@ -38,10 +38,18 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Set keys in the file, as TRIJET_KEY in the environment (dashes become underscores)," + " or with -D. A flag overrides the environment, which overrides the file." + " --list-keys describes all keys; those marked [while running] can be" + " changed later with 'trijet config set', which overrides all of these.",
+            "Set keys in the file, as TRIJET_KEY in the environment (dashes become underscores),"
+                    + " or with -D. A flag overrides the environment, which overrides the file."
+                    + " --list-keys describes all keys; those marked [while running] can be"
+                    + " changed later with 'trijet config set', which overrides all of these.",
             "Exit codes: 0 clean shutdown, 70 failure, 78 invalid configuration or data.",
             "",
-            "With --watchdog this process runs the node as a child. It kills the node if its" + " event loop does not respond for about a second (at most once a minute)," + " and restarts it if it dies. It does not restart a node that was asked to stop," + " that rejects its configuration or data, or that has run for less than 10 s eight" + " times in a row. In those cases, and when the watchdog itself is asked to stop," + " it exits with the node's exit code. If the watchdog is killed, the node shuts down."
+            "With --watchdog this process runs the node as a child. It kills the node if its"
+                    + " event loop does not respond for about a second (at most once a minute),"
+                    + " and restarts it if it dies. It does not restart a node that was asked to stop,"
+                    + " that rejects its configuration or data, or that has run for less than 10 s eight"
+                    + " times in a row. In those cases, and when the watchdog itself is asked to stop,"
+                    + " it exits with the node's exit code. If the watchdog is killed, the node shuts down."
         })
 final class ServerCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
@@ -53,7 +61,8 @@ final class ServerCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Configuration file (Java properties; accepts the keys" + " of RocketMQ's broker.conf that have the same meaning).")
+            description = "Configuration file (Java properties; accepts the keys"
+                    + " of RocketMQ's broker.conf that have the same meaning).")
     private @Nullable Path file;
 
     @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key.")
@@ -97,11 +106,11 @@ final class ServerCommand implements Callable<Integer> {
         var values = Configuration.load(file, System.getenv(), flags);
         if (printConfig) {
             System.out.print(RunningSettings.print(values));
-            tellIfRefused(values);
+            reportIfRejected(values);
             return Exit.DONE;
         }
         if (printHeap) {
-            System.out.println(HeapNeed.mebibytes(grown(ServerConfig.of(values, "any"))));
+            System.out.println(HeapEstimate.mebibytes(grown(ServerConfig.of(values, "any"))));
             return Exit.DONE;
         }
         LogEncoders.use(values);
@@ -112,7 +121,7 @@ final class ServerCommand implements Callable<Integer> {
     }
 
     /// The exit code stays 0: a file that is not finished can be printed, too.
-    private static void tellIfRefused(Configuration values) {
+    private static void reportIfRejected(Configuration values) {
         try {
             ServerConfig.of(values, "any");
         } catch (ConfigException e) {
@@ -133,7 +142,7 @@ final class ServerCommand implements Callable<Integer> {
     private Integer run(Configuration values) throws ConfigException, IOException, InterruptedException {
         var data = DataDirectoryCheck.of(values);
         var config = ServerConfig.of(values, data.identity().clusterId());
-        HeapNeed.shortage(grown(config), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
+        HeapEstimate.shortage(grown(config), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
         if (stopWithParent) leaveWithParent();
         var audit = values.get(AccessKeys.AUDIT_FILE);
         if (audit.isPresent()) AuditFile.open(audit.get(), values.get(Keys.LOG_FORMAT));
@@ -162,8 +171,8 @@ final class ServerCommand implements Callable<Integer> {
             return Node.open(config, data.disk(), why -> fail(why, failures));
         } catch (IOException e) {
             // Others are about a file's name or rights.
-            boolean isRefused = e.getClass().equals(IOException.class);
-            if (isRefused && LastFailure.of(e, Instant.now()).isOfDisk()) fail(e, failures);
+            boolean isRejected = e.getClass().equals(IOException.class);
+            if (isRejected && LastFailure.of(e, Instant.now()).isOfDisk()) fail(e, failures);
             throw e;
         }
     }
@@ -171,9 +180,9 @@ final class ServerCommand implements Callable<Integer> {
     private FailureFile failures(Path data) {
         var noted = LastFailure.in(data);
         var file = FailureFile.open(data);
-        var isTold = noted.filter(
+        var isReported = noted.filter(
                 last -> last.isOfDisk() || last.at().isAfter(Instant.now().minus(JUST_NOW)));
-        if (lastExit != null && isTold.isEmpty()) file.write(LastFailure.ofExit(lastExit, Instant.now()));
+        if (lastExit != null && isReported.isEmpty()) file.write(LastFailure.ofExit(lastExit, Instant.now()));
         return file;
     }
 

@@ -58,10 +58,12 @@ final class ShardPorts {
         } catch (IOException e) {
             if (!address.isOptional())
                 throw new IOException(
-                        e.getMessage() + ": this is the client port of " + shard + "; set group-ports to free ports, or to none",
+                        e.getMessage() + ": this is the client port of " + shard
+                                + "; set group-ports to free ports, or to none",
                         e);
             LOG.warn(
-                    "clients that use the VIP channel cannot reach {}:" + " {}; set vip-channel = false if no client needs it",
+                    "clients that use the VIP channel cannot reach {}:"
+                            + " {}; set vip-channel = false if no client needs it",
                     shard,
                     e.getMessage());
         }

@@ -55,9 +55,9 @@ final class CallLimitTest {
         assertThat(beat(other).getCode()).isEqualTo(Code.OK);
         var second = stream(other);
         var third = stream(other);
-        var refused = beat(other);
-        assertThat(refused.getCode()).isEqualTo(Code.TOO_MANY_REQUESTS);
-        assertThat(refused.getMessage()).contains("max-calls-per-connection = 2");
+        var rejected = beat(other);
+        assertThat(rejected.getCode()).isEqualTo(Code.TOO_MANY_REQUESTS);
+        assertThat(rejected.getMessage()).contains("max-calls-per-connection = 2");
 
         second.halfClose();
         Awaitility.await()

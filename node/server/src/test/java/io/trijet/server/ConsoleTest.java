@@ -116,8 +116,8 @@ class ConsoleTest {
 
     private Frame ask(int code, Fields fields, String body) throws IOException {
         var bytes = MemorySegment.ofArray(body.getBytes(StandardCharsets.UTF_8));
-        var question = new Frame(HeaderEncoding.JSON, code, Language.JAVA, 513, 1, 0, null, fields, bytes);
-        socket.getOutputStream().write(FrameCodec.encode(question).toArray(ValueLayout.JAVA_BYTE));
+        var request = new Frame(HeaderEncoding.JSON, code, Language.JAVA, 513, 1, 0, null, fields, bytes);
+        socket.getOutputStream().write(FrameCodec.encode(request).toArray(ValueLayout.JAVA_BYTE));
         var in = new DataInputStream(socket.getInputStream());
         int length = in.readInt();
         var whole = ByteBuffer.allocate(4 + length).putInt(length).put(in.readNBytes(length));
@@ -194,9 +194,9 @@ class ConsoleTest {
                 .until(() ->
                         !json("messages?topic=T&key=order-2").path("messages").isEmpty());
 
-        for (var question : new String[] {"id=" + id, "topic=T&id=U1", "topic=T&key=order-1"}) {
-            var found = json("messages?" + question).path("messages");
-            assertThat(found).as(question).hasSize(1);
+        for (var query : new String[] {"id=" + id, "topic=T&id=U1", "topic=T&key=order-1"}) {
+            var found = json("messages?" + query).path("messages");
+            assertThat(found).as(query).hasSize(1);
             assertThat(found.at("/0/id").asString()).isEqualTo(id);
             assertThat(found.at("/0/body/text").asString()).isEqualTo("<b>bold</b>");
         }
@@ -276,9 +276,9 @@ class ConsoleTest {
                 .until(() -> !json("dead-letters?consumer=g").path("messages").isEmpty());
         var dead = json("dead-letters?consumer=g").at("/messages/0/id").asString();
         ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g"), "");
-        var refused = sendAgain("g", dead, 0);
-        assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
-        assertThat(refused.body()).contains("no consumer group");
+        var rejected = sendAgain("g", dead, 0);
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
+        assertThat(rejected.body()).contains("no consumer group");
     }
 
     @Test
@@ -347,13 +347,13 @@ class ConsoleTest {
                         .valueStream()
                         .allMatch(topic -> topic.path("bytes").isNumber()));
 
-        var told = new StringBuilder();
+        var reported = new StringBuilder();
         for (var line : Files.readAllLines(SHAPES)) {
             if (line.startsWith(" ")) continue;
             var call = line.split(" ", 3);
             var answer = call[0].equals("POST") ? post(call[1], call[2]) : get(call[1]);
-            told.append(line).append('\n').append(AnswerShape.of(JSON.readTree(answer.body())));
+            reported.append(line).append('\n').append(AnswerShape.of(JSON.readTree(answer.body())));
         }
-        assertThat(told).hasToString(Files.readString(SHAPES));
+        assertThat(reported).hasToString(Files.readString(SHAPES));
     }
 }

@@ -21,7 +21,7 @@ class LastFailureTest {
     private Path data;
 
     /// What the Java runtime throws when the operating system refuses, as a lane gets it.
-    private Throwable refusedWrite() throws IOException {
+    private Throwable rejectedWrite() throws IOException {
         var file = Files.createFile(data.resolve("log"));
         try (var readOnly = FileChannel.open(file, StandardOpenOption.READ)) {
             Files.delete(file);
@@ -37,13 +37,14 @@ class LastFailureTest {
         assertThat(LastFailure.in(data)).isEmpty();
         try (var file = FailureFile.open(data)) {
             assertThat(LastFailure.in(data)).isEmpty();
-            file.write(LastFailure.of(refusedWrite(), NOW));
+            file.write(LastFailure.of(rejectedWrite(), NOW));
         }
         try (var file = FailureFile.open(data)) {
-            var told = LastFailure.in(data).orElseThrow();
-            assertThat(told.at()).isEqualTo(NOW);
-            assertThat(told.isOfDisk()).isTrue();
-            assertThat(told.warning()).contains("because its disk failed", "NoSuchFileException", "replace the disk");
+            var reported = LastFailure.in(data).orElseThrow();
+            assertThat(reported.at()).isEqualTo(NOW);
+            assertThat(reported.isOfDisk()).isTrue();
+            assertThat(reported.warning())
+                    .contains("because its disk failed", "NoSuchFileException", "replace the disk");
             file.clear();
         }
         assertThat(LastFailure.in(data)).isEmpty();

@@ -13,21 +13,21 @@ final class LogLevelTest {
         LogLevel.use(Configuration.load(null, Map.of(), flags));
     }
 
-    private static boolean tells(String logger) {
+    private static boolean reports(String logger) {
         return LoggerFactory.getLogger(logger).isInfoEnabled();
     }
 
     @Test
     void a_node_that_logs_errors_only_still_tells_who_changed_what() throws Exception {
         use(Map.of());
-        assertThat(tells("io.trijet")).isTrue();
+        assertThat(reports("io.trijet")).isTrue();
         try {
             use(Map.of("log-level", "error"));
-            assertThat(tells("io.trijet")).isFalse();
-            assertThat(tells("audit")).isTrue();
+            assertThat(reports("io.trijet")).isFalse();
+            assertThat(reports("audit")).isTrue();
         } finally {
             use(Map.of());
         }
-        assertThat(tells("io.trijet")).isTrue();
+        assertThat(reports("io.trijet")).isTrue();
     }
 }

@@ -249,7 +249,7 @@ class NodeTest {
 
         flipByteOf("the message itself");
         assertThat(printed(Exit.NO, "log", "verify", data)).contains("DAMAGED");
-        assertThat(printed(Exit.REFUSED, "log", "accept", data)).isEmpty();
+        assertThat(printed(Exit.REJECTED, "log", "accept", data)).isEmpty();
         assertThat(printed(Exit.DONE, "log", "accept", data, "--accept-data-loss"))
                 .contains("nothing to accept");
         assertThat(printed(Exit.NO, "log", "rebuild", data)).contains("DAMAGED");
@@ -358,9 +358,9 @@ class NodeTest {
                 .header("Content-Type", "application/json")
                 .header("Origin", "http://evil.example")
                 .POST(BodyPublishers.ofString("{}"));
-        var refused = client.send(foreign.build(), BodyHandlers.ofString());
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.headers().firstValue("content-type").orElse("")).startsWith("application/problem+json");
+        var rejected = client.send(foreign.build(), BodyHandlers.ofString());
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.headers().firstValue("content-type").orElse("")).startsWith("application/problem+json");
         assertThat(get("/v1/promote").statusCode()).isIn(404, 405);
         assertThat(post("/v1/promote", "application/json", "{\"group\":\"other\"}")
                         .statusCode())
@@ -370,9 +370,9 @@ class NodeTest {
     @ParameterizedTest
     @ValueSource(strings = {"/v1/promote", "/v1/transfer", "/v1/voters", "/v1/config"})
     void a_misspelt_field_is_not_taken_for_one_that_is_left_out(String path) throws Exception {
-        var refused = post(path, "application/json", "{\"brokername\":\"broker-b\"}");
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(refused.body()).contains("there is no field 'brokername'");
+        var rejected = post(path, "application/json", "{\"brokername\":\"broker-b\"}");
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(rejected.body()).contains("there is no field 'brokername'");
     }
 
     @Test
@@ -403,9 +403,9 @@ class NodeTest {
 
     @Test
     void a_transfer_that_cannot_be_is_refused_with_the_reason() throws Exception {
-        var refused = post("/v1/transfer", "application/json", "{\"to\":\"n1\"}");
-        assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
-        assertThat(JSON.readTree(refused.body()).path("detail").asString()).isNotEmpty();
+        var rejected = post("/v1/transfer", "application/json", "{\"to\":\"n1\"}");
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
+        assertThat(JSON.readTree(rejected.body()).path("detail").asString()).isNotEmpty();
         assertThat(post("/v1/transfer", "application/json", "{}").statusCode()).isEqualTo(400);
         assertThat(post("/v1/transfer", "application/json", "{\"group\":\"other\",\"to\":\"n1\"}")
                         .statusCode())
@@ -464,9 +464,9 @@ class NodeTest {
     @Test
     void how_long_a_drain_lingers_is_bounded() throws Exception {
         for (var wrong : List.of("-1", "120001", "1.5", "\"35\"")) {
-            var refused = post("/v1/drain", "application/json", "{\"lingerMillis\":" + wrong + "}");
-            assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(refused.body()).contains("give milliseconds from 0 to 120000");
+            var rejected = post("/v1/drain", "application/json", "{\"lingerMillis\":" + wrong + "}");
+            assertThat(rejected.statusCode()).isEqualTo(400);
+            assertThat(rejected.body()).contains("give milliseconds from 0 to 120000");
         }
         assertThat(get("/health/ready").statusCode()).isEqualTo(200);
         assertThat(post("/v1/drain", "application/json", "{\"lingerMillis\":120000}")
@@ -489,7 +489,7 @@ class NodeTest {
     @Test
     void callers_that_stop_in_the_middle_of_a_request_keep_nobody_from_the_control_api() throws Exception {
         var open = new ArrayList<Socket>();
-        for (int i = 0; i < ControlApi.MOST_CONNECTIONS; i++) {
+        for (int i = 0; i < ControlApi.MAX_CONNECTIONS; i++) {
             var socket = connect("http-listen");
             socket.getOutputStream().write("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.UTF_8));
             open.add(socket);
@@ -529,10 +529,10 @@ class NodeTest {
         disk.close();
         flags.put("http-listen", "0.0.0.0:" + FreePort.next());
         launch();
-        var refused = post("/v1/promote", "application/json", "{}");
-        assertThat(refused.statusCode()).isEqualTo(401);
+        var rejected = post("/v1/promote", "application/json", "{}");
+        assertThat(rejected.statusCode()).isEqualTo(401);
         assertThat(get("/v1/log/unserved?from=0").statusCode()).isEqualTo(401);
-        var file = JSON.readTree(refused.body()).path("tokenFile").asString();
+        var file = JSON.readTree(rejected.body()).path("tokenFile").asString();
         var request = HttpRequest.newBuilder(uri("/v1/promote"))
                 .header("Content-Type", "application/json")
                 .header(

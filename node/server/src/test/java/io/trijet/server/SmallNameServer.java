@@ -129,13 +129,13 @@ final class SmallNameServer implements AutoCloseable {
 
     private synchronized Response answer(Frame request) {
         requests.add(request.code());
-        if (!isAllowed.test(request)) return Response.refuse(ResponseCode.NO_PERMISSION, "who are you?");
+        if (!isAllowed.test(request)) return Response.reject(ResponseCode.NO_PERMISSION, "who are you?");
         return switch (request.code()) {
             case RequestCode.GET_BROKER_CLUSTER_INFO ->
                 Response.ok(clusterInfo().encode());
             case RequestCode.REGISTER_BROKER -> register(request);
             case RequestCode.UNREGISTER_BROKER -> unregister(request.fields());
-            default -> Response.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not here");
+            default -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not here");
         };
     }
 
@@ -146,7 +146,7 @@ final class SmallNameServer implements AutoCloseable {
     }
 
     private Response register(Frame request) {
-        if (answer != ResponseCode.SUCCESS) return Response.refuse(answer, "no");
+        if (answer != ResponseCode.SUCCESS) return Response.reject(answer, "no");
         var name = text(request.fields(), "brokerName");
         var address = text(request.fields(), "brokerAddr");
         long id = Long.parseLong(text(request.fields(), "brokerId"));

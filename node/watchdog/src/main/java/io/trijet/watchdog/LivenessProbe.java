@@ -22,8 +22,8 @@ public final class LivenessProbe implements AutoCloseable {
     /// `live` is the node's `/health/live`. False also if nothing answers.
     public boolean isLive(Path data, URI live, Duration within) throws InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
-        var told = LivenessSocket.ask(data, within);
-        return told.isPresent() ? told.get() : isLive(live, deadline - System.nanoTime());
+        var reported = LivenessSocket.ask(data, within);
+        return reported.isPresent() ? reported.get() : isLive(live, deadline - System.nanoTime());
     }
 
     private boolean isLive(URI live, long withinNanos) throws InterruptedException {

@@ -12,12 +12,12 @@ public final class RestartRule {
     /// Exit codes above are this and the number of the signal that ended the process.
     public static final int ENDED_BY_SIGNAL = 128;
 
-    static final int MOST_QUICK_DEATHS = 8;
+    static final int MAX_QUICK_DEATHS = 8;
     private static final Duration QUICK = Duration.ofSeconds(10);
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofSeconds(10);
     /// Exit codes of a node that rejects its arguments, configuration or data. A restart would fail the same way.
-    private static final Set<Integer> REFUSED = Set.of(2, 64, 77, 78);
+    private static final Set<Integer> REJECTED = Set.of(2, 64, 77, 78);
 
     private RestartRule() {}
 
@@ -27,13 +27,13 @@ public final class RestartRule {
     }
 
     /// True if the node rejected its arguments, configuration or data.
-    public static boolean isRefusal(int exitCode) {
-        return REFUSED.contains(exitCode);
+    public static boolean isRejection(int exitCode) {
+        return REJECTED.contains(exitCode);
     }
 
     /// `quickDeaths` is the number of short lives in a row.
     public static boolean mayRestart(int exitCode, int quickDeaths) {
-        return !isRefusal(exitCode) && quickDeaths < MOST_QUICK_DEATHS;
+        return !isRejection(exitCode) && quickDeaths < MAX_QUICK_DEATHS;
     }
 
     public static Duration pause(int quickDeaths) {

@@ -74,17 +74,17 @@ public final class Watchdog implements AutoCloseable {
 
     private void probeAll(boolean beganPunctually) throws InterruptedException {
         var watched = nodes.watched();
-        var questions = new ArrayList<Callable<Boolean>>();
-        for (var node : watched) questions.add(() -> nodes.isLive(node, INTERVAL));
+        var queries = new ArrayList<Callable<Boolean>>();
+        for (var node : watched) queries.add(() -> nodes.isLive(node, INTERVAL));
         long began = System.nanoTime();
-        var answers = probes.invokeAll(questions);
+        var answers = probes.invokeAll(queries);
         boolean endedPunctually =
                 System.nanoTime() - began < INTERVAL.plus(LATE).toNanos();
         var answered = new ArrayList<Boolean>();
         for (var answer : answers) answered.add(isTrue(answer));
         boolean isWitnessed = watched.size() == 1 || answered.contains(true);
-        boolean isTelling = beganPunctually && endedPunctually && isWitnessed;
-        for (int i = 0; i < watched.size() && !isClosed; i++) judge(watched.get(i), answered.get(i), isTelling);
+        boolean isReporting = beganPunctually && endedPunctually && isWitnessed;
+        for (int i = 0; i < watched.size() && !isClosed; i++) judge(watched.get(i), answered.get(i), isReporting);
     }
 
     private boolean isTrue(Future<Boolean> answer) throws InterruptedException {
@@ -97,20 +97,20 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    private void judge(Watched node, boolean hasAnswered, boolean isTelling) throws InterruptedException {
+    private void judge(Watched node, boolean hasAnswered, boolean isReporting) throws InterruptedException {
         var name = node.name();
         var before = pids.put(name, node.pid());
         boolean isAnother = before == null || before != node.pid();
         if (isAnother) rule.forget(name);
         if (isAnother || hasAnswered) waits.forget(name);
-        if (rule.mustKill(name, probe(node, hasAnswered, isTelling), System.nanoTime())) nodes.kill(node);
+        if (rule.mustKill(name, probe(node, hasAnswered, isReporting), System.nanoTime())) nodes.kill(node);
     }
 
-    /// `isTelling`: this watchdog was punctual, and another node, if there is one, answered it.
-    private Probe probe(Watched node, boolean hasAnswered, boolean isTelling) {
+    /// `isReporting`: this watchdog was punctual, and another node, if there is one, answered it.
+    private Probe probe(Watched node, boolean hasAnswered, boolean isReporting) {
         if (hasAnswered) return Probe.ANSWERED;
         boolean isStarved = waits.isStarved(node, System.nanoTime());
-        if (!isTelling) return Probe.TELLS_NOTHING;
+        if (!isReporting) return Probe.TELLS_NOTHING;
         return isStarved ? Probe.STARVED : Probe.MISSED;
     }
 

@@ -66,8 +66,8 @@ public final class WatchdogRule {
         known.answers = 0;
         if (probe == Probe.STARVED) known.starved++;
         else known.missed++;
-        int most = known.isSettled ? limits.missedProbes() : limits.missedAtFirst();
-        boolean isHung = known.missed >= most || known.missed + known.starved >= limits.starvedProbes();
+        int max = known.isSettled ? limits.missedProbes() : limits.missedAtFirst();
+        boolean isHung = known.missed >= max || known.missed + known.starved >= limits.starvedProbes();
         if (!isHung || isTooSoon(node, nowNanos)) return false;
         forget(node);
         killedNanos.put(node, nowNanos);

@@ -5,7 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.fuzz.input.FuzzTarget;
-import io.trijet.fuzz.input.Requests;
+import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.Frame;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
@@ -69,7 +69,7 @@ public final class BrokerAttack implements FuzzTarget {
         for (int at = 0; at < input.length && frames.size() < FEW; ) {
             int end = at;
             while (end < input.length && input[end] != NEXT) end++;
-            var frame = Requests.read(Arrays.copyOfRange(input, at, end));
+            var frame = RequestInputs.read(Arrays.copyOfRange(input, at, end));
             frames.add(new Frame(
                     frame.encoding(),
                     frame.code(),
@@ -95,9 +95,9 @@ public final class BrokerAttack implements FuzzTarget {
         var seeds = new ArrayList<byte[]>();
         var some = new ByteArrayOutputStream();
         int count = 0;
-        for (var request : Requests.wellFormed()) {
-            seeds.add(Requests.write(request));
-            some.writeBytes(Requests.write(request));
+        for (var request : RequestInputs.wellFormed()) {
+            seeds.add(RequestInputs.write(request));
+            some.writeBytes(RequestInputs.write(request));
             some.write(NEXT);
             if (++count % 8 != 0) continue;
             seeds.add(some.toByteArray());

@@ -91,7 +91,7 @@ public final class SimulatedBroker {
         var answers = new ArrayList<Optional<Frame>>();
         var bytes = MemorySegment.ofArray(body.getBytes(StandardCharsets.UTF_8));
         handle(
-                RequestRouter.question(code, fields, bytes),
+                RequestRouter.requestFrame(code, fields, bytes),
                 new InternalConnection(CLIENT, Limits.DEFAULT, answers::add));
         if (!world.runUntil(() -> !answers.isEmpty(), Duration.ofSeconds(5).toNanos()))
             throw new AssertionError("no response to request " + code);

@@ -22,11 +22,11 @@ public final class Attack {
 
     /// Throws the finding, if there is one. The lowest cost of all tries counts.
     void run(byte[] input) throws Exception {
-        long least = cost(input);
-        for (int run = 1; run < RUNS && least > target.allowedBytes(input.length); run++) {
-            least = Math.min(least, cost(input));
+        long min = cost(input);
+        for (int run = 1; run < RUNS && min > target.allowedBytes(input.length); run++) {
+            min = Math.min(min, cost(input));
         }
-        judge(target, input.length, least);
+        judge(target, input.length, min);
     }
 
     static void judge(Target target, int inputBytes, long spentBytes) {

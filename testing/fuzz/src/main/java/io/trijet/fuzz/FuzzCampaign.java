@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class FuzzCampaign {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(15);
     private static final int LONGEST_ATTACK_SECONDS = 60;
-    private static final int MOST_MEMORY_MIB = 3000;
+    private static final int MAX_MEMORY_MIB = 3000;
     private static final int STORY_LINES = 25;
 
     private final Target target;
@@ -60,19 +60,24 @@ final class FuzzCampaign {
                 new ProcessBuilder(command(length)).redirectErrorStream(true).start();
         var stop = new Thread(process::destroy);
         Runtime.getRuntime().addShutdownHook(stop);
-        var told = new Told(target, progress);
+        var reported = new JazzerOutput(target, progress);
         try (var lines = process.inputReader()) {
-            for (var line = lines.readLine(); line != null; line = lines.readLine()) told.line(line);
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) reported.line(line);
         }
         int exit = process.waitFor();
         Runtime.getRuntime().removeShutdownHook(stop);
         var found = keepCaught();
         var learned = names(inputs);
         learned.removeAll(inputsBefore);
-        var story = new ArrayList<>(told.story(exit));
+        var story = new ArrayList<>(reported.story(exit));
         story.addAll(judgeCosts(learned, found));
         return new Result(
-                target, told.executions(), learned.size(), Duration.ofNanos(System.nanoTime() - began), found, story);
+                target,
+                reported.executions(),
+                learned.size(),
+                Duration.ofNanos(System.nanoTime() - began),
+                found,
+                story);
     }
 
     /// Copies the well-formed inputs and those in the source tree to the work directory.
@@ -139,7 +144,7 @@ final class FuzzCampaign {
                 "-artifact_prefix=" + caught + "/",
                 "-max_total_time=" + length.toSeconds(),
                 "-timeout=" + LONGEST_ATTACK_SECONDS,
-                "-rss_limit_mb=" + MOST_MEMORY_MIB,
+                "-rss_limit_mb=" + MAX_MEMORY_MIB,
                 "-print_final_stats=1",
                 inputs.toString());
     }
@@ -151,16 +156,16 @@ final class FuzzCampaign {
     }
 
     /// Parses Jazzer's output.
-    private static final class Told {
+    private static final class JazzerOutput {
         private final Target target;
         private final Consumer<String> progress;
         private final List<String> story = new ArrayList<>();
         private final List<String> last = new ArrayList<>();
-        private long toldNanos = System.nanoTime();
+        private long reportedNanos = System.nanoTime();
         private long executions;
         private boolean isStory;
 
-        Told(Target target, Consumer<String> progress) {
+        JazzerOutput(Target target, Consumer<String> progress) {
             this.target = target;
             this.progress = progress;
         }
@@ -178,8 +183,8 @@ final class FuzzCampaign {
 
         private void progressed(String line) {
             long now = System.nanoTime();
-            if (now - toldNanos < PROGRESS_EVERY.toNanos()) return;
-            toldNanos = now;
+            if (now - reportedNanos < PROGRESS_EVERY.toNanos()) return;
+            reportedNanos = now;
             progress.accept(target.word() + " " + line.replaceAll("\\s+", " ").replaceAll(" L: .*", ""));
         }
 

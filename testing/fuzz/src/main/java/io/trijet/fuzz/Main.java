@@ -94,12 +94,12 @@ public final class Main implements Callable<Integer> {
             var result = new FuzzCampaign(target, work, line -> err.println("trijet: " + line))
                     .run(new Corpus(corpus), length);
             isClean &= result.isClean();
-            tell(result);
+            report(result);
         }
         return isClean ? 0 : 1;
     }
 
-    private void tell(FuzzCampaign.Result result) throws IOException {
+    private void report(FuzzCampaign.Result result) throws IOException {
         out.printf(
                 Locale.ROOT,
                 "%-18s %,12d executions, %,6d new inputs, %3d found, %,5d s%n",
@@ -111,8 +111,8 @@ public final class Main implements Callable<Integer> {
         result.story().forEach(line -> out.println("    " + line));
         for (var finding : result.findings()) {
             out.println("  found: " + finding);
-            out.println(
-                    "  after the fix, keep it as a regression input: add this line to " + new Corpus(corpus).file(result.target()));
+            out.println("  after the fix, keep it as a regression input: add this line to "
+                    + new Corpus(corpus).file(result.target()));
             out.println("    " + Corpus.line(Files.readAllBytes(finding), "describe the failure here"));
         }
     }

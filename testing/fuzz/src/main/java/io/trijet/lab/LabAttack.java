@@ -39,7 +39,7 @@ public final class LabAttack implements FuzzTarget {
     private static boolean getsIn(ListenAddress entrance, RequestSource source, String authorization) {
         var call = new LabAccess.Call(true, source, "/v1/state", false, authorization);
         return new LabAccess(entrance, (_, _) -> Optional.of("nobody"))
-                .refusal(call)
+                .rejection(call)
                 .isEmpty();
     }
 
@@ -55,7 +55,7 @@ public final class LabAttack implements FuzzTarget {
     }
 
     private static void checkBody(String text) {
-        for (var question : List.<Consumer<Parameters>>of(
+        for (var query : List.<Consumer<Parameters>>of(
                 body -> body.text("node", "n1"),
                 body -> body.flag("flag", false),
                 body -> body.texts("nodes", List.of()),
@@ -63,7 +63,7 @@ public final class LabAttack implements FuzzTarget {
                 body -> body.object("parameters").requireOnly(List.of("millis")),
                 body -> body.requireOnly(List.of("node", "count")))) {
             try {
-                question.accept(Parameters.parse(text));
+                query.accept(Parameters.parse(text));
             } catch (LabProblem e) {
                 if (e.detail().isEmpty()) throw new AssertionError("rejected without a message", e);
             }

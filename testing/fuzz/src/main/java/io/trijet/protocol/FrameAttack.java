@@ -2,7 +2,7 @@
 package io.trijet.protocol;
 
 import io.trijet.fuzz.input.FuzzTarget;
-import io.trijet.fuzz.input.Requests;
+import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -47,7 +47,7 @@ public final class FrameAttack implements FuzzTarget {
     public List<byte[]> seeds() {
         var seeds = new ArrayList<byte[]>();
         for (var encoding : HeaderEncoding.values()) {
-            for (var request : Requests.wellFormed()) {
+            for (var request : RequestInputs.wellFormed()) {
                 if (!BinaryHeader.canCarry(request.code())) continue;
                 var frame = new Frame(
                         encoding,

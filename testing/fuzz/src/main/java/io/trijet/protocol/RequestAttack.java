@@ -2,7 +2,7 @@
 package io.trijet.protocol;
 
 import io.trijet.fuzz.input.FuzzTarget;
-import io.trijet.fuzz.input.Requests;
+import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.access.Resource;
 import io.trijet.protocol.message.BatchBody;
 import io.trijet.protocol.message.MalformedMessageException;
@@ -15,7 +15,7 @@ public final class RequestAttack implements FuzzTarget {
 
     @Override
     public void attack(byte[] input) {
-        decode(Requests.read(input));
+        decode(RequestInputs.read(input));
     }
 
     static void decode(Frame frame) {
@@ -35,6 +35,6 @@ public final class RequestAttack implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() {
-        return Requests.wellFormed().stream().map(Requests::write).toList();
+        return RequestInputs.wellFormed().stream().map(RequestInputs::write).toList();
     }
 }

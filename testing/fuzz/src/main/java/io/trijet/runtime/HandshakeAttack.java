@@ -39,7 +39,7 @@ public final class HandshakeAttack implements FuzzTarget {
                 }
                 case HandshakeSide.Step.Established established ->
                     throw new AssertionError("authenticated without the secret: " + established.peer());
-                case HandshakeSide.Step.Refused _ -> {
+                case HandshakeSide.Step.Rejected _ -> {
                     return;
                 }
             }

@@ -6,7 +6,7 @@ import com.google.protobuf.MessageLite;
 import io.trijet.broker.SimulatedBroker;
 import io.trijet.session.call.Abort;
 import io.trijet.session.call.Caller;
-import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.Responder;
 import java.time.Duration;
@@ -24,7 +24,8 @@ public final class SimulatedGrpcClient {
     private final SimulatedBroker broker;
     private final MessagingService service;
     private final Caller caller = Caller.of(
-            new ClientConnection(SimulatedBroker.CLIENT, false), name -> name.equals("x-mq-client-id") ? "client" : "");
+            new GrpcClientConnection(SimulatedBroker.CLIENT, false),
+            name -> name.equals("x-mq-client-id") ? "client" : "");
 
     public SimulatedGrpcClient(SimulatedBroker broker) {
         this.broker = broker;

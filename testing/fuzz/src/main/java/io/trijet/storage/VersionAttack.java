@@ -18,7 +18,7 @@ public final class VersionAttack implements FuzzTarget {
         disk.replace(DataDirectory.VERSION, MemorySegment.ofArray(input));
         attempt(() -> DataDirectory.identity(disk));
         attempt(() -> new StoredValue(disk, DataDirectory.VERSION).read());
-        attempt(() -> MirroredValue.open(disk, DataDirectory.VERSION));
+        attempt(() -> DuplicatedValue.open(disk, DataDirectory.VERSION));
     }
 
     private interface Reading {
@@ -39,7 +39,7 @@ public final class VersionAttack implements FuzzTarget {
         DataDirectory.format(disk, new Identity("c1", "n0", 77, "sync", 4096, List.of("broker-a", "broker-b")));
         var value = new StoredValue(disk, "value");
         value.write(new byte[] {1, 2, 3});
-        MirroredValue.open(disk, "mirrored").write(new byte[] {1, 2, 3});
+        DuplicatedValue.open(disk, "mirrored").write(new byte[] {1, 2, 3});
         return List.of(
                 disk.read(DataDirectory.VERSION).toArray(ValueLayout.JAVA_BYTE),
                 disk.read("value").toArray(ValueLayout.JAVA_BYTE),

@@ -10,8 +10,8 @@ import io.trijet.broker.backup.SourceNode;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.shard.request.QueryCaller;
 import io.trijet.storage.index.Checkpoints;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.world.World;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -83,9 +83,9 @@ final class BackupLink implements SourceNode {
     }
 
     @Override
-    public KeptAnswer kept(String shard, KeptAsk ask) throws IOException {
-        KeptAnswer next = ask(shard, true, (node, answer) -> node.kept(shard, ask, answer));
-        if (next instanceof KeptAnswer.Whole(long end) && end < ask.until())
+    public KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException {
+        KeptFetchResponse next = ask(shard, true, (node, answer) -> node.kept(shard, ask, answer));
+        if (next instanceof KeptFetchResponse.Whole(long end) && end < ask.until())
             throw new IOException(address() + " does not have all kept files yet");
         return next;
     }

@@ -138,6 +138,6 @@ final class ConfigurationFiles implements SettingsReader {
                 keep == null ? limits.keep() : Duration.ofMillis(Long.parseLong(keep)),
                 size == null ? limits.maxBytes() : Long.parseLong(size),
                 limits.earlyPercent(),
-                limits.refusePercent());
+                limits.rejectPercent());
     }
 }

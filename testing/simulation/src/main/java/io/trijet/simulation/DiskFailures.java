@@ -12,11 +12,11 @@ final class DiskFailures extends FaultSource {
         this.machines = machines;
     }
 
-    void failForces(SimulatedMember member) {
+    void failFsyncs(SimulatedMember member) {
         met(Situation.FORCE_FAILED);
         injector.diskWasBroken();
         member.excuse();
-        member.machine().disk().faults().failForces(_ -> true, 1 + chance.nextInt(2));
+        member.machine().disk().faults().failFsyncs(_ -> true, 1 + chance.nextInt(2));
     }
 
     void failWrites(SimulatedMember member) {

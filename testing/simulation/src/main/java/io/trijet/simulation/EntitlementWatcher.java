@@ -78,7 +78,7 @@ final class EntitlementWatcher {
                         .orElseThrow(),
                 all.stream().mapToLong(Retention.Limits::maxBytes).max().orElseThrow(),
                 Retention.Limits.DEFAULT.earlyPercent(),
-                Retention.Limits.DEFAULT.refusePercent());
+                Retention.Limits.DEFAULT.rejectPercent());
     }
 
     private void look() {
@@ -95,8 +95,8 @@ final class EntitlementWatcher {
                 .filter(node -> running.stream().allMatch(broker -> isListed(node, broker)))
                 .toList();
         entitle(
-                least(binding, Retention.Limits::maxBytes),
-                least(binding, limits -> limits.keep().toNanos()));
+                min(binding, Retention.Limits::maxBytes),
+                min(binding, limits -> limits.keep().toNanos()));
     }
 
     private static boolean isListed(NodeId node, BrokerNode broker) {
@@ -148,17 +148,17 @@ final class EntitlementWatcher {
     }
 
     /// The least that the largest value of these nodes can be.
-    private long least(List<NodeId> nodes, ToLongFunction<Retention.Limits> value) {
+    private long min(List<NodeId> nodes, ToLongFunction<Retention.Limits> value) {
         return tables.values().stream()
                 .mapToLong(table -> nodes.stream()
-                        .mapToLong(node -> least(node, table, value))
+                        .mapToLong(node -> min(node, table, value))
                         .max()
                         .orElse(0))
                 .min()
                 .orElse(0);
     }
 
-    private long least(NodeId node, SettingsTable table, ToLongFunction<Retention.Limits> value) {
+    private long min(NodeId node, SettingsTable table, ToLongFunction<Retention.Limits> value) {
         var possible = new ArrayList<>(recorded(node, table));
         possible.addAll(Objects.requireNonNull(files.get(node)).possible);
         return possible.stream()

@@ -3,7 +3,7 @@ package io.trijet.simulation;
 
 /// Formats exceptions as one line, with the location in Trijet's own code.
 final class ExceptionText {
-    private static final int MOST_FRAMES = 6;
+    private static final int MAX_FRAMES = 6;
 
     private ExceptionText() {}
 
@@ -15,7 +15,7 @@ final class ExceptionText {
             int frames = 0;
             for (var frame : cause.getStackTrace()) {
                 if (!frame.getClassName().startsWith("io.trijet")) continue;
-                if (frames++ == MOST_FRAMES) break;
+                if (frames++ == MAX_FRAMES) break;
                 text.append(" at ").append(frame.getFileName()).append(':').append(frame.getLineNumber());
             }
         }

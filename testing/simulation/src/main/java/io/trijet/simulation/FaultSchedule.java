@@ -58,7 +58,7 @@ final class FaultSchedule extends FaultSource {
             case CUT -> network.cut(member.id(), any().id());
             case ISOLATE -> network.isolate(member);
             case RESET -> network.reset(member.id(), any().id());
-            case FORCE_ERROR -> disks.failForces(member);
+            case FORCE_ERROR -> disks.failFsyncs(member);
             case WRITE_ERROR -> disks.failWrites(member);
             case DISK_FULL -> disks.fill(member);
             case DISK_STALL -> disks.stall(member);

@@ -23,7 +23,7 @@ final class FinalContents {
         this.cluster = cluster;
     }
 
-    void pull(List<QueueId> queues, Demands demands, Consumer<Violation> violated) {
+    void pull(List<QueueId> queues, LivenessChecks demands, Consumer<Violation> violated) {
         var reader = new SimulatedClient(cluster, new NodeId("reader"));
         var left = new int[1];
         List<String> failures = new ArrayList<>();

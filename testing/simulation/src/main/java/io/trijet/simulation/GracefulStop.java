@@ -29,12 +29,12 @@ final class GracefulStop {
     private final Lane lane;
     private boolean isTerminating;
     private boolean isClosing;
-    private boolean isRefused;
+    private boolean isRejected;
 
     /// Callbacks for the progress.
     interface Listener {
         /// No other node could take over this node's shards: the node continues as before.
-        void refused();
+        void rejected();
 
         /// Clients had time to leave, and the node led no shard any more.
         void steppedDown();
@@ -54,7 +54,7 @@ final class GracefulStop {
 
     /// True from the request until the end, unless the request was rejected.
     boolean isUnderWay() {
-        return !isRefused;
+        return !isRejected;
     }
 
     /// True once no new clients are accepted.
@@ -71,8 +71,8 @@ final class GracefulStop {
         // It may have received SIGTERM in the meantime.
         if (isTerminating) return;
         if (!isSteppedDown) {
-            isRefused = true;
-            listener.refused();
+            isRejected = true;
+            listener.rejected();
             return;
         }
         listener.steppedDown();

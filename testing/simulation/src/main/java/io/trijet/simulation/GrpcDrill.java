@@ -60,13 +60,13 @@ final class GrpcDrill {
 
     private final SimulatedCluster cluster;
     private final World world;
-    private final Demands demands;
+    private final LivenessChecks demands;
     private final Consumer<String> violated;
     private final List<GrpcClient> clients = new ArrayList<>();
     private final Map<Fate, Message> held = new EnumMap<>(Fate.class);
     private final Map<Fate, Long> movedNanos = new EnumMap<>(Fate.class);
 
-    GrpcDrill(SimulatedCluster cluster, Demands demands, Consumer<String> violated) {
+    GrpcDrill(SimulatedCluster cluster, LivenessChecks demands, Consumer<String> violated) {
         this.cluster = cluster;
         this.demands = demands;
         this.violated = violated;
@@ -207,7 +207,8 @@ final class GrpcDrill {
     }
 
     private boolean isHeld(Fate fate, Message message) {
-        return GrpcLoad.delivery(message).equals(GrpcLoad.delivery(Objects.requireNonNull(held.get(fate))));
+        return SimulatedGrpcLoad.delivery(message)
+                .equals(SimulatedGrpcLoad.delivery(Objects.requireNonNull(held.get(fate))));
     }
 
     private void judge(Fate fate, GrpcConsumer consumer, long beganNanos) {

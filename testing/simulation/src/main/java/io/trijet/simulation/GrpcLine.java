@@ -8,7 +8,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.session.call.Abort;
 import io.trijet.session.call.CallListener;
 import io.trijet.session.call.Caller;
-import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.Responder;
 import io.trijet.world.SimulatedConnection;
@@ -39,7 +39,7 @@ final class GrpcLine implements SimulatedConnection.Client {
 
     private final SimulatedMember member;
     private final SimulatedConnection connection;
-    private final ClientConnection atNode;
+    private final GrpcClientConnection atNode;
     private final ArrayDeque<Runnable> toNode = new ArrayDeque<>();
     private final ArrayDeque<Runnable> toClient = new ArrayDeque<>();
     private final Set<Exchange> atClient = new LinkedHashSet<>();
@@ -48,7 +48,7 @@ final class GrpcLine implements SimulatedConnection.Client {
 
     GrpcLine(SimulatedCluster cluster, NodeId client, Address from, SimulatedMember member) {
         this.member = member;
-        atNode = new ClientConnection(from, false);
+        atNode = new GrpcClientConnection(from, false);
         var ends =
                 new SimulatedConnection.Ends(cluster.world(), member.machine(), (_, bytes) -> run(toNode, bytes), this);
         connection = new SimulatedConnection(cluster.network(), client, from, member.lane(), ends);

@@ -51,7 +51,7 @@ final class GrpcPayments {
     /// Each instance of the application knows all its decisions.
     void answerChecksAt(GrpcClient instance) {
         var settings = Settings.newBuilder().setClientType(ClientType.PRODUCER);
-        settings.getPublishingBuilder().addTopics(GrpcConsumer.named(GrpcLoad.TOPIC));
+        settings.getPublishingBuilder().addTopics(GrpcConsumer.named(SimulatedGrpcLoad.TOPIC));
         instance.register(settings.build(), command -> check(instance, command));
     }
 
@@ -92,7 +92,8 @@ final class GrpcPayments {
     private void transact(String id, Runnable then) {
         withheld.add(id);
         send(
-                GrpcProducer.message(GrpcLoad.TOPIC, id, system -> system.setMessageType(MessageType.TRANSACTION)),
+                GrpcProducer.message(
+                        SimulatedGrpcLoad.TOPIC, id, system -> system.setMessageType(MessageType.TRANSACTION)),
                 entry -> {
                     boolean commits = entry.isPresent() && client.chance.nextInt(3) > 0;
                     decided.put(id, commits ? TransactionResolution.COMMIT : TransactionResolution.ROLLBACK);
@@ -116,7 +117,7 @@ final class GrpcPayments {
 
     private void end(GrpcClient instance, String id, String transactionId) {
         var request = EndTransactionRequest.newBuilder()
-                .setTopic(GrpcConsumer.named(GrpcLoad.TOPIC))
+                .setTopic(GrpcConsumer.named(SimulatedGrpcLoad.TOPIC))
                 .setMessageId(id)
                 .setTransactionId(transactionId)
                 .setResolution(decided.get(id));
@@ -126,7 +127,7 @@ final class GrpcPayments {
     private void delay(String id, Runnable then) {
         var due = Times.point(
                 client.cluster.members().getFirst().machine().clock().wallMillis() + DELAY_MILLIS);
-        send(GrpcProducer.message(GrpcLoad.TOPIC, id, system -> system.setDeliveryTimestamp(due)), entry -> {
+        send(GrpcProducer.message(SimulatedGrpcLoad.TOPIC, id, system -> system.setDeliveryTimestamp(due)), entry -> {
             if (entry.isPresent() && client.chance.nextBoolean())
                 recall(id, entry.get().getRecallHandle());
             else if (entry.isPresent()) whenOwed.accept(id);
@@ -136,7 +137,7 @@ final class GrpcPayments {
 
     private void recall(String id, String handle) {
         var request = RecallMessageRequest.newBuilder()
-                .setTopic(GrpcConsumer.named(GrpcLoad.TOPIC))
+                .setTopic(GrpcConsumer.named(SimulatedGrpcLoad.TOPIC))
                 .setRecallHandle(handle);
         client.call(request.build(), answer -> {
             if (!answer.is(Code.OK)) return;

@@ -19,9 +19,9 @@ final class IdleLog {
 
     private final SimulatedCluster cluster;
     private final RunPlan plan;
-    private final Demands demands;
+    private final LivenessChecks demands;
 
-    IdleLog(SimulatedCluster cluster, Demands demands) {
+    IdleLog(SimulatedCluster cluster, LivenessChecks demands) {
         this.cluster = cluster;
         this.demands = demands;
         plan = cluster.plan();
@@ -70,7 +70,8 @@ final class IdleLog {
                 world.nanos() + DELETION_NANOS + (isByAge ? limits.keep().toNanos() : 0);
         while (!longerThan(maxBytes).isEmpty()) {
             if (world.nanos() >= deadline)
-                throw new Demands.Unmet("an idle log is deleted in time", longerThan(maxBytes) + " with " + limits);
+                throw new LivenessChecks.Unmet(
+                        "an idle log is deleted in time", longerThan(maxBytes) + " with " + limits);
             world.runFor(LOOK_NANOS);
         }
     }

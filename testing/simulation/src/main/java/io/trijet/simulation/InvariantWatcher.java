@@ -102,7 +102,8 @@ final class InvariantWatcher {
             if (shard.indexedEnd() > replication.safeEnd())
                 report(
                         "nothing unsafe is served",
-                        process + " has indexed up to " + shard.indexedEnd() + ", but the safe end is " + replication.safeEnd());
+                        process + " has indexed up to " + shard.indexedEnd() + ", but the safe end is "
+                                + replication.safeEnd());
         }
     }
 

@@ -9,9 +9,9 @@ import java.util.random.RandomGenerator;
 /// Periodically requests checksums over a shard's whole log, as tools that compare replicas do: a long read during
 /// normal operation. Some callers disconnect before the response arrives.
 final class LogReader {
-    private static final long LEAST_PAUSE_NANOS = RunPlan.SECOND;
-    private static final long MOST_PAUSE_NANOS = 8 * RunPlan.SECOND;
-    private static final long MOST_PATIENCE_NANOS = 4 * RunPlan.SECOND;
+    private static final long MIN_PAUSE_NANOS = RunPlan.SECOND;
+    private static final long MAX_PAUSE_NANOS = 8 * RunPlan.SECOND;
+    private static final long MAX_PATIENCE_NANOS = 4 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -24,7 +24,7 @@ final class LogReader {
     }
 
     void start() {
-        world.after(chance.nextLong(LEAST_PAUSE_NANOS, MOST_PAUSE_NANOS), this::read);
+        world.after(chance.nextLong(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS), this::read);
     }
 
     private void read() {
@@ -33,7 +33,7 @@ final class LogReader {
         var member = members.get(chance.nextInt(members.size()));
         var shards = cluster.initialShards();
         var shard = shards.get(chance.nextInt(shards.size()));
-        long patience = chance.nextLong(MOST_PATIENCE_NANOS);
+        long patience = chance.nextLong(MAX_PATIENCE_NANOS);
         if (!member.isServing()) return;
         member.broker().orElseThrow().checksum(shard, 0, Long.MAX_VALUE, new Waiting(world.nanos() + patience));
     }
@@ -57,6 +57,6 @@ final class LogReader {
 
         /// Another caller has requested a range with another end.
         @Override
-        public void refused(String why) {}
+        public void rejected(String why) {}
     }
 }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /// Keeps a member down or partitioned until the others have deleted the part of the log that it needs next.
 final class LongAbsence extends FaultSource {
     private static final long GLANCE_NANOS = 100 * RunPlan.MILLI;
-    private static final long MOST_AWAY_NANOS = 10 * RunPlan.SECOND;
+    private static final long MAX_AWAY_NANOS = 10 * RunPlan.SECOND;
 
     LongAbsence(FaultSource kind) {
         super(kind);
@@ -15,7 +15,7 @@ final class LongAbsence extends FaultSource {
 
     void begin(SimulatedMember member) {
         if (!cluster.isWhole()) return;
-        long deadline = world.nanos() + MOST_AWAY_NANOS;
+        long deadline = world.nanos() + MAX_AWAY_NANOS;
         Map<String, Long> ends = new TreeMap<>();
         for (var shard : cluster.shards())
             SimulatedCluster.shard(member, shard)

@@ -53,7 +53,7 @@ final class MachineFailures extends FaultSource {
         }
 
         @Override
-        public void refused() {
+        public void rejected() {
             met(Situation.RETIRE_REFUSED);
         }
 
@@ -167,6 +167,6 @@ final class MachineFailures extends FaultSource {
         kill(member);
         boolean isSmaller = chance.nextBoolean() && cluster.plan().nodes() > 1;
         var old = isSmaller ? member.withoutOneMember() : member.withoutOneShard();
-        if (member.refuses(old)) met(Situation.OLD_CONFIG_REFUSED);
+        if (member.rejects(old)) met(Situation.OLD_CONFIG_REFUSED);
     }
 }

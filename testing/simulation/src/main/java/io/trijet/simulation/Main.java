@@ -38,7 +38,7 @@ public final class Main implements Callable<Integer> {
     private int seeds = 20;
 
     /// The operator wants each node to vote with a chance of one half, and in the end no more than nine.
-    private static final int MOST_NODES = 15;
+    private static final int MAX_NODES = 15;
 
     @Option(names = "--first-seed", defaultValue = "1", description = "first seed (default: ${DEFAULT-VALUE})")
     private long firstSeed = 1;
@@ -58,7 +58,10 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--without", split = ",", description = "kinds of faults to exclude: ${COMPLETION-CANDIDATES}")
     private Set<Fault> without = Set.of();
 
-    @Option(names = "--with", split = ",", description = "kinds of faults to include in every seed whose mode allows them")
+    @Option(
+            names = "--with",
+            split = ",",
+            description = "kinds of faults to include in every seed whose mode allows them")
     private Set<Fault> with = Set.of();
 
     @Option(names = "--producers", description = "maximum number of producers")
@@ -69,7 +72,7 @@ public final class Main implements Callable<Integer> {
 
     @Option(
             names = "--nodes",
-            description = "number of nodes, 1 to " + MOST_NODES + ", with --mode raft; chosen by the seed if not given")
+            description = "number of nodes, 1 to " + MAX_NODES + ", with --mode raft; chosen by the seed if not given")
     private @Nullable Integer nodes; // picocli leaves what was not given null
 
     @Option(names = "--shrink", description = "look for a smaller run of --seed that fails in the same way")
@@ -123,7 +126,7 @@ public final class Main implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         if (nodes != null && (chosen.filter(ReplicationMode.RAFT::equals).isEmpty() || !isPossible(nodes))) {
-            err.println("--nodes needs --mode raft and must be 1 to " + MOST_NODES + ", was " + nodes);
+            err.println("--nodes needs --mode raft and must be 1 to " + MAX_NODES + ", was " + nodes);
             return CommandLine.ExitCode.USAGE;
         }
         var choice = new RunOptions(
@@ -136,7 +139,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private static boolean isPossible(int nodes) {
-        return nodes >= 1 && nodes <= MOST_NODES;
+        return nodes >= 1 && nodes <= MAX_NODES;
     }
 
     private static OptionalInt given(@Nullable Integer value) {

@@ -44,7 +44,7 @@ final class MirrorRun {
             Fault.SLOW,
             Fault.ADD_SHARD);
 
-    private static final int MOST_VIOLATIONS = 5;
+    private static final int MAX_VIOLATIONS = 5;
     /// After so long an operator who waits for a mirror has the faults repaired.
     private static final long WAITS_NANOS = 20 * RunPlan.SECOND;
 
@@ -85,11 +85,12 @@ final class MirrorRun {
     RunResult run() {
         try {
             perform();
-        } catch (Demands.Unmet unmet) {
+        } catch (LivenessChecks.Unmet unmet) {
             var violation = unmet.violation();
             violations.add(new Violation(
                     violation.check(),
-                    "the mirrors reported: " + there.lastWords() + "; " + back.lastWords() + "; " + unmet.getMessage()));
+                    "the mirrors reported: " + there.lastWords() + "; " + back.lastWords() + "; "
+                            + unmet.getMessage()));
         } catch (IOException | RuntimeException | AssertionError e) {
             violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
         }
@@ -110,7 +111,7 @@ final class MirrorRun {
     }
 
     private void violated(Violation violation) {
-        if (violations.size() < MOST_VIOLATIONS) violations.add(violation);
+        if (violations.size() < MAX_VIOLATIONS) violations.add(violation);
     }
 
     private void perform() throws IOException {
@@ -236,7 +237,7 @@ final class MirrorRun {
                 .allMatch(group -> first.queues().stream()
                         .allMatch(queue -> first.end(queue) == 0 || isAtEnd(first, group, queue)))) {
             if (world.nanos() - began > 6 * WAITS_NANOS)
-                throw new Demands.Unmet("the groups reach the end", "not in time");
+                throw new LivenessChecks.Unmet("the groups reach the end", "not in time");
             world.runFor(RunPlan.SECOND);
         }
         // What was popped and not acknowledged comes again.

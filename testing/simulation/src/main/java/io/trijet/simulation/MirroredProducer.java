@@ -33,7 +33,7 @@ import java.util.zip.InflaterInputStream;
 final class MirroredProducer {
     private static final int ZLIB = MessageSysFlag.COMPRESSED | 3 << 8;
     private static final int ZSTD = MessageSysFlag.COMPRESSED | 2 << 8;
-    private static final int MOST_UNPACKED_BYTES = 4 << 20;
+    private static final int MAX_UNPACKED_BYTES = 4 << 20;
     private static final String COLOUR = "colour";
     private static final String GROUP = "producers";
 
@@ -184,7 +184,7 @@ final class MirroredProducer {
                 ? bytes
                 : SimulatedCluster.orFail(() -> {
                     try (var in = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
-                        return in.readNBytes(MOST_UNPACKED_BYTES);
+                        return in.readNBytes(MAX_UNPACKED_BYTES);
                     }
                 });
         var seen = Stream.of(PropertyNames.KEYS, PropertyNames.TAGS, COLOUR, "two")

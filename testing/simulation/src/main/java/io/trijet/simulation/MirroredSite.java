@@ -37,7 +37,7 @@ final class MirroredSite {
     private final String name;
     private final SimulatedCluster cluster;
     private final World world;
-    private final Demands demands;
+    private final LivenessChecks demands;
     private final SimulatedOperator operator;
     private final SimulatedShardAddition addition;
     private final SimulatedClient client;
@@ -50,7 +50,7 @@ final class MirroredSite {
         this.name = name;
         this.cluster = cluster;
         world = cluster.world();
-        demands = new Demands(cluster);
+        demands = new LivenessChecks(cluster);
         operator = new SimulatedOperator(cluster);
         addition = new SimulatedShardAddition(cluster);
         client = new SimulatedClient(cluster, new NodeId("applications-" + name));

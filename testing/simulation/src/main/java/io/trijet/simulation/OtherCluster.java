@@ -7,7 +7,7 @@ import io.trijet.simulation.checker.ClientCall;
 import io.trijet.simulation.checker.ClientHistory;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.ReplicaContents;
-import io.trijet.simulation.checker.ServesWhatItOwes;
+import io.trijet.simulation.checker.RestoredClusterCheck;
 import io.trijet.simulation.checker.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class OtherCluster {
     private final SimulatedCluster cluster;
     private final String name;
     private final Consumer<Violation> violated;
-    private final Demands demands;
+    private final LivenessChecks demands;
     private final ClientHistory history = new ClientHistory();
     private final SimulatedProducer producer;
     private int clients;
@@ -32,7 +32,7 @@ final class OtherCluster {
         this.cluster = cluster;
         this.name = name;
         this.violated = violated;
-        demands = new Demands(cluster);
+        demands = new LivenessChecks(cluster);
         producer = new SimulatedProducer(client(), SimulatedLoad.TOPIC, history);
     }
 
@@ -79,7 +79,7 @@ final class OtherCluster {
         boolean isDeleting = keeping.isTopicKept() ? keeping.isTopicSized() : keeping.isShort();
         var check = "the " + name + " cluster serves what it owes";
         for (var member : cluster.members())
-            ServesWhatItOwes.check(
+            RestoredClusterCheck.check(
                     owed, read(member, queues, check), isDeleting, what -> violated.accept(new Violation(check, what)));
     }
 

@@ -57,8 +57,8 @@ final class PoppingConsumer extends SimulatedApplication {
     private void pop(String broker, SimulatedMember leader) {
         long invisibleMillis = group.acknowledges() ? 1 + chance.nextLong(LONGEST_MILLIS) : PopGroup.FOR_GOOD_MILLIS;
         long pollMillis = chance.nextInt(3) == 0 ? chance.nextLong(500) : 0;
-        int most = 1 + chance.nextInt(32);
-        var ask = PopProtocol.pop(group, broker, most, invisibleMillis, pollMillis);
+        int max = 1 + chance.nextInt(32);
+        var ask = PopProtocol.pop(group, broker, max, invisibleMillis, pollMillis);
         long started = world.nanos();
         caller.ask(leader, ask, reply -> {
             List<Popped> messages =

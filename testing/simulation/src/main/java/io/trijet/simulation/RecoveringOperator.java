@@ -2,7 +2,7 @@
 package io.trijet.simulation;
 
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.world.World;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class RecoveringOperator {
         ask(
                 asked,
                 shard,
-                new RecoveryWish(true, false, true),
+                new RecoveryRequest(true, false, true),
                 plan -> reached.stream()
                         .filter(member -> plan.founder().equals(Optional.of(member.id())))
                         .forEach(founder -> world.after(
@@ -55,11 +55,11 @@ final class RecoveringOperator {
     /// Its answer may die with the node.
     private void carryOut(SimulatedMember founder, String shard, RecoveryOutcome plan) {
         hasAcceptedLoss |= plan.mayLose();
-        ask(founder, shard, new RecoveryWish(false, plan.mayLose(), true), _ -> {});
+        ask(founder, shard, new RecoveryRequest(false, plan.mayLose(), true), _ -> {});
     }
 
     private static void ask(
-            SimulatedMember member, String shard, RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
-        member.broker().ifPresent(broker -> broker.recover(shard, wish, (found, _) -> outcome.accept(found)));
+            SimulatedMember member, String shard, RecoveryRequest request, Consumer<RecoveryOutcome> outcome) {
+        member.broker().ifPresent(broker -> broker.recover(shard, request, (found, _) -> outcome.accept(found)));
     }
 }

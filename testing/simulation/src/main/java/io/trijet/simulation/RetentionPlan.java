@@ -20,21 +20,21 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
     static final RetentionPlan EVERYTHING = new RetentionPlan(Retention.Limits.DEFAULT, 16L << 30, false, 0);
 
     /// Most runs write more.
-    private static final long LEAST_KIBIBYTES = 32;
+    private static final long MIN_KIBIBYTES = 32;
 
     private static final long MIN_AGE_MILLIS = 500;
-    private static final int MOST_SEGMENTS = 3;
-    private static final int MOST_SEGMENTS_FOR_REPLICAS = 2;
+    private static final int MAX_SEGMENTS = 3;
+    private static final int MAX_SEGMENTS_FOR_REPLICAS = 2;
 
     static RetentionPlan draw(RandomGenerator chance, boolean isShort, long segmentBytes) {
         boolean isBySize = chance.nextInt(3) > 0;
         boolean isByAge = chance.nextInt(3) == 0 || !isBySize;
-        long bytes = segmentBytes * (1 + chance.nextInt(MOST_SEGMENTS));
+        long bytes = segmentBytes * (1 + chance.nextInt(MAX_SEGMENTS));
         var age = Duration.ofMillis(MIN_AGE_MILLIS + chance.nextInt(4_000));
-        long forReplicas = segmentBytes * chance.nextInt(1 + MOST_SEGMENTS_FOR_REPLICAS);
+        long forReplicas = segmentBytes * chance.nextInt(1 + MAX_SEGMENTS_FOR_REPLICAS);
         boolean isTopicKept = chance.nextBoolean();
         boolean isTopicSized = chance.nextInt(3) > 0;
-        long kibibytes = isTopicSized ? LEAST_KIBIBYTES << chance.nextInt(2) : ALL;
+        long kibibytes = isTopicSized ? MIN_KIBIBYTES << chance.nextInt(2) : ALL;
         if (!isShort) return EVERYTHING;
         return byLimits(
                         isByAge ? age : Retention.Limits.DEFAULT.keep(),
@@ -70,7 +70,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
     static RetentionPlan byLimits(Duration keep, long maxBytes, long forReplicasBytes) {
         var usual = Retention.Limits.DEFAULT;
         return new RetentionPlan(
-                new Retention.Limits(keep, maxBytes, usual.earlyPercent(), usual.refusePercent()),
+                new Retention.Limits(keep, maxBytes, usual.earlyPercent(), usual.rejectPercent()),
                 forReplicasBytes,
                 true,
                 0);
@@ -85,7 +85,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
                 isByAge(limits) ? Duration.ofMillis(millis) : limits.keep(),
                 isBySize ? bytes : limits.maxBytes(),
                 limits.earlyPercent(),
-                limits.refusePercent());
+                limits.rejectPercent());
     }
 
     static boolean isByAge(Retention.Limits limits) {

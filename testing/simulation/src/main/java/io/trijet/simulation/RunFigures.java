@@ -30,7 +30,8 @@ record RunFigures(long events, long acknowledged, long elections, long cuts, lon
         double minutes = Math.max(1, cpuNanos) / MINUTE;
         return String.format(
                 Locale.ROOT,
-                "per CPU minute: %,.0f events, %,.0f acknowledged messages, %,.0f elections," + " %,.0f truncations, %,.0f recoveries; %.1f CPU minutes for %.1f virtual hours",
+                "per CPU minute: %,.0f events, %,.0f acknowledged messages, %,.0f elections,"
+                        + " %,.0f truncations, %,.0f recoveries; %.1f CPU minutes for %.1f virtual hours",
                 events / minutes,
                 acknowledged / minutes,
                 elections / minutes,

@@ -49,12 +49,12 @@ record RunOptions(
         return new RunOptions(mode, changed, with, without, producers, consumers, nodes);
     }
 
-    RunOptions withProducers(int most) {
-        return new RunOptions(mode, faultNanos, with, without, OptionalInt.of(most), consumers, nodes);
+    RunOptions withProducers(int max) {
+        return new RunOptions(mode, faultNanos, with, without, OptionalInt.of(max), consumers, nodes);
     }
 
-    RunOptions withConsumers(int most) {
-        return new RunOptions(mode, faultNanos, with, without, producers, OptionalInt.of(most), nodes);
+    RunOptions withConsumers(int max) {
+        return new RunOptions(mode, faultNanos, with, without, producers, OptionalInt.of(max), nodes);
     }
 
     RunOptions withNodes(int exactly) {

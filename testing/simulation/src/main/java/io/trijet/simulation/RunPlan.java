@@ -62,7 +62,7 @@ record RunPlan(
 
     /// The minimum number of voters while the voters change: three, if one of them may lose its replica or have a
     /// wrong clock. Before the first change, that many of the first nodes vote.
-    int leastVoters() {
+    int minVoters() {
         boolean isOneEnough =
                 !faults.contains(Fault.WRONG_CLOCK) && faults.stream().noneMatch(Fault::takesOnlyCopy);
         return isOneEnough ? 1 : 3;
@@ -70,7 +70,7 @@ record RunPlan(
 
     /// With how many members the cluster is formed.
     int initialMembers() {
-        return faults.contains(Fault.CHANGE_VOTERS) ? leastVoters() : nodes;
+        return faults.contains(Fault.CHANGE_VOTERS) ? minVoters() : nodes;
     }
 
     /// How many shards the cluster is formed with.
@@ -114,8 +114,8 @@ record RunPlan(
         var drawn = modes.get(chance.nextInt(modes.size()));
         var chosen = choice.mode().orElse(drawn);
         int usualNodes = nodes(chosen, chance);
-        boolean mayNotForce = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
-        var flush = chance.nextInt(6) == 0 && mayNotForce ? FlushMode.ASYNC : FlushMode.SYNC;
+        boolean mayNotFsync = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
+        var flush = chance.nextInt(6) == 0 && mayNotFsync ? FlushMode.ASYNC : FlushMode.SYNC;
         var keeping = world.random("keeping");
         // A second cluster meets the first one in the archive.
         boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);

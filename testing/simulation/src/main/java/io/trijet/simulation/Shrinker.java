@@ -18,7 +18,7 @@ import java.util.function.Function;
 /// Keeps a step only if the first failing check is still the one of the whole run. Bounded: tries every kind
 /// of fault once per round, and ends after a round without progress.
 final class Shrinker {
-    private static final int MOST_ROUNDS = 4;
+    private static final int MAX_ROUNDS = 4;
 
     private final long seed;
     private final String check;
@@ -41,7 +41,7 @@ final class Shrinker {
     }
 
     RunOptions shrink() {
-        for (int round = 0; round < MOST_ROUNDS; round++) {
+        for (int round = 0; round < MAX_ROUNDS; round++) {
             var before = smallest;
             shortenFaults();
             dropFaults();
@@ -68,10 +68,10 @@ final class Shrinker {
     }
 
     private void halveClients() {
-        for (int most = plan().producers() / 2; most >= 1; most /= 2)
-            if (!keepIfItFails(smallest.withProducers(most))) break;
-        for (int most = plan().consumers() / 2; most >= 1; most /= 2)
-            if (!keepIfItFails(smallest.withConsumers(most))) break;
+        for (int max = plan().producers() / 2; max >= 1; max /= 2)
+            if (!keepIfItFails(smallest.withProducers(max))) break;
+        for (int max = plan().consumers() / 2; max >= 1; max /= 2)
+            if (!keepIfItFails(smallest.withConsumers(max))) break;
     }
 
     private void removeNodes() {
@@ -105,8 +105,8 @@ final class Shrinker {
             all.add("--fault-seconds " + choice.faultNanos() / RunPlan.SECOND);
         if (!choice.with().isEmpty()) all.add("--with " + names(choice.with()));
         if (!choice.without().isEmpty()) all.add("--without " + names(choice.without()));
-        choice.producers().ifPresent(most -> all.add("--producers " + most));
-        choice.consumers().ifPresent(most -> all.add("--consumers " + most));
+        choice.producers().ifPresent(max -> all.add("--producers " + max));
+        choice.consumers().ifPresent(max -> all.add("--consumers " + max));
         choice.nodes().ifPresent(nodes -> all.add("--nodes " + nodes));
         return all;
     }

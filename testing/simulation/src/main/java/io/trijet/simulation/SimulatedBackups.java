@@ -95,7 +95,8 @@ final class SimulatedBackups {
             // As the command advises: a promotion has given up what the directory has.
             if (lastFailure.contains("back up to an empty directory")
                     && cluster.plan().mode() != ReplicationMode.RAFT) addDirectory();
-            if (world.nanos() >= endNanos) throw new Demands.Unmet("a backup succeeds after healing", lastFailure);
+            if (world.nanos() >= endNanos)
+                throw new LivenessChecks.Unmet("a backup succeeds after healing", lastFailure);
         }
     }
 

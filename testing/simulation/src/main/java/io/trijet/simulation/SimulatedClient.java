@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 
 /// A simulated client machine: keeps a connection to each node that it uses and speaks RocketMQ's protocol.
 final class SimulatedClient {
-    private static final long REFUSED_NANOS = RunPlan.MILLI;
+    private static final long REJECTED_NANOS = RunPlan.MILLI;
     private static final long CONNECT_NANOS = 1_000 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
@@ -80,9 +80,9 @@ final class SimulatedClient {
     }
 
     /// Says something that is not answered. Nothing is said where no connection is open.
-    void tell(SimulatedMember member, int code, Fields fields) {
+    void report(SimulatedMember member, int code, Fields fields) {
         var line = lines.get(member.id());
-        if (line != null && line.isOpen) line.tell(code, fields);
+        if (line != null && line.isOpen) line.report(code, fields);
     }
 
     /// Sends a request; `whenDone` is called exactly once.
@@ -94,7 +94,7 @@ final class SimulatedClient {
                 || cluster.network().isCut(member.id(), self)) {
             world.after(Math.min(CONNECT_NANOS, ask.timeoutNanos), () -> whenDone.accept(new Reply.NotSent()));
         } else if (!member.letsIn()) {
-            world.after(REFUSED_NANOS, () -> whenDone.accept(new Reply.NotSent()));
+            world.after(REJECTED_NANOS, () -> whenDone.accept(new Reply.NotSent()));
         } else {
             var opened = new Line(member);
             lines.put(member.id(), opened);
@@ -143,7 +143,7 @@ final class SimulatedClient {
                     encoding, ask.code, Language.JAVA, FrameCodec.VERSION, number, 0, null, ask.fields, ask.body));
         }
 
-        void tell(int code, Fields fields) {
+        void report(int code, Fields fields) {
             send(new Frame(
                     HeaderEncoding.JSON,
                     code,

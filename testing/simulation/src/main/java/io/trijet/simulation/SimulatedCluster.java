@@ -74,10 +74,10 @@ final class SimulatedCluster {
         for (int number = 0; number < plan.nodes(); number++) {
             var id = site.node(number);
             var clock = new VirtualClock(world, clocks.nextLong(1L << 40), clocks.nextLong(400) - 200);
-            boolean isWrong = plan.faults().contains(Fault.WRONG_CLOCK) && number < WrongClocks.most(plan);
+            boolean isWrong = plan.faults().contains(Fault.WRONG_CLOCK) && number < WrongClocks.max(plan);
             if (isWrong) WrongClocks.set(clock, world.random("wrong clock " + number));
             var machine = new SimulatedNode(world, network, id, clock);
-            machine.disk().forceTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
+            machine.disk().fsyncTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
             site.archive()
                     .ifPresent(archive ->
@@ -176,8 +176,8 @@ final class SimulatedCluster {
             }
 
             @Override
-            public void change(NodeList next, Consumer<Optional<String>> refusal) {
-                broker.changeNodes(next, refusal.andThen(why -> {
+            public void change(NodeList next, Consumer<Optional<String>> rejection) {
+                broker.changeNodes(next, rejection.andThen(why -> {
                     if (why.isEmpty()) situations.met(Situation.NODE_JOINED);
                 }));
             }

@@ -31,7 +31,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     private long answeredPullNanos;
     /// A group without a committed offset is given the end of a queue that retention has emptied, and later no
     /// offset at all. Until a commit has been acknowledged, that does not count as moving backwards.
-    private long lastTold;
+    private long lastReported;
 
     private boolean hasCommitted;
 
@@ -55,7 +55,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     @Override
     void next() {
         if (hasEnded()) return;
-        var source = teller();
+        var source = reporter();
         if (source.isEmpty()) {
             later(this::next);
             return;
@@ -67,20 +67,20 @@ final class SimulatedConsumer extends SimulatedApplication {
                 beginAt(number(frame, "offset"), source.get(), started);
             else if (reply instanceof SimulatedClient.Reply.Answered(var frame)
                     && frame.code() == ResponseCode.QUERY_NOT_FOUND)
-                beginAt(hasCommitted ? 0 : lastTold, source.get(), started);
+                beginAt(hasCommitted ? 0 : lastReported, source.get(), started);
             else later(this::next);
         });
     }
 
-    private void beginAt(long told, SimulatedMember source, long started) {
+    private void beginAt(long reported, SimulatedMember source, long started) {
         // A group without a committed offset may be sent to the queue's oldest message, past deleted ones.
-        if (told > nextOffset)
-            history.add(
-                    new ClientCall.Moved(since(started), name(), source.id().name(), group, queue, nextOffset, told));
-        nextOffset = told;
-        lastTold = told;
+        if (reported > nextOffset)
+            history.add(new ClientCall.Moved(
+                    since(started), name(), source.id().name(), group, queue, nextOffset, reported));
+        nextOffset = reported;
+        lastReported = reported;
         history.add(
-                new ClientCall.OffsetRead(since(started), name(), source.id().name(), group, queue, told));
+                new ClientCall.OffsetRead(since(started), name(), source.id().name(), group, queue, reported));
         pull();
     }
 
@@ -183,7 +183,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     }
 
     /// The leader, or any replica if no leader is known: official clients ask like this for their progress.
-    private Optional<SimulatedMember> teller() {
+    private Optional<SimulatedMember> reporter() {
         var leader = router.leader(queue.broker());
         var replicas = router.replicas(queue.broker());
         if (leader.isPresent() || replicas.isEmpty()) return leader;

@@ -43,14 +43,14 @@ final class SimulatedEdits {
     }
 
     /// Begins to edit if the plan has that fault. The result ends the edits, and waits until the topic is as planned.
-    static Runnable start(SimulatedCluster cluster, Demands demands) {
+    static Runnable start(SimulatedCluster cluster, LivenessChecks demands) {
         if (!cluster.plan().faults().contains(Fault.EDIT_SETTINGS)) return () -> {};
         var edits = new SimulatedEdits(cluster);
         edits.later();
         return () -> edits.finish(demands);
     }
 
-    private void finish(Demands demands) {
+    private void finish(LivenessChecks demands) {
         isStopped = true;
         demands.demand("the last edit of the topic is done", 90 * RunPlan.SECOND, topicEdit::isDone);
         // A request that was given up may still be on its way.

@@ -24,7 +24,7 @@ final class SimulatedLoad {
 
     private final SimulatedCluster cluster;
     private final RunPlan plan;
-    private final Demands demands;
+    private final LivenessChecks demands;
     private final ClientHistory history = new ClientHistory();
     private final List<NodeId> machines = new ArrayList<>();
     private final List<SimulatedProducer> producers = new ArrayList<>();
@@ -33,7 +33,7 @@ final class SimulatedLoad {
     private final List<DelayedProducer> delayed = new ArrayList<>();
     private final SimulatedPops pops;
 
-    SimulatedLoad(SimulatedCluster cluster, Demands demands) {
+    SimulatedLoad(SimulatedCluster cluster, LivenessChecks demands) {
         this.cluster = cluster;
         this.demands = demands;
         plan = cluster.plan();

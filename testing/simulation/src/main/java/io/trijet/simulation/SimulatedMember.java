@@ -35,7 +35,7 @@ import java.util.random.RandomGenerator;
 final class SimulatedMember {
     private static final String JOINING = "joining";
     private static final String OPENING = "opening";
-    private static final long MOST_OPENING_NANOS = 300 * RunPlan.MILLI;
+    private static final long MAX_OPENING_NANOS = 300 * RunPlan.MILLI;
 
     private final World world;
     private final SimulatedNode machine;
@@ -172,7 +172,7 @@ final class SimulatedMember {
             for (var name : directory.names()) directory.delete(name);
             // It is another disk: no power cut may bring the old names back.
             SimulatedCluster.orFail(() -> {
-                directory.forceNames();
+                directory.fsyncNames();
                 return directory;
             });
         }
@@ -283,7 +283,7 @@ final class SimulatedMember {
         var lane = machine.lane(OPENING);
         var clock = machine.environment().clock();
         Runnable open = () -> opener.next().ifPresent(shard -> opener.open(shard, _ -> {}));
-        opener.onDue(() -> lane.post(() -> lane.at(clock.nanos() + opening.nextLong(MOST_OPENING_NANOS), open)));
+        opener.onDue(() -> lane.post(() -> lane.at(clock.nanos() + opening.nextLong(MAX_OPENING_NANOS), open)));
     }
 
     /// Stops the process gracefully: at once, or after its clients have left, within `linger` at most. A later
@@ -304,7 +304,7 @@ final class SimulatedMember {
 
     /// Starts a process with another configuration, which it must reject, and stops it. True if it gave the
     /// configuration as the reason.
-    boolean refuses(NodeConfig other) {
+    boolean rejects(NodeConfig other) {
         var environment = machine.start();
         var said = new ArrayList<String>();
         machine.lane(config.shards().getFirst()).run(() -> {

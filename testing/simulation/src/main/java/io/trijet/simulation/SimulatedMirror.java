@@ -37,7 +37,7 @@ final class SimulatedMirror {
     private final VirtualClock clock;
     private final MirrorHistory history;
     private final Consumer<Violation> violated;
-    private final Mirror.Wish wish;
+    private final Mirror.Options options;
     private final SimulatedClient toSource;
     private final SimulatedClient toDestination;
     private Optional<Life> life = Optional.empty();
@@ -66,7 +66,7 @@ final class SimulatedMirror {
         chance = world.random("mirror " + machine);
         clock = new VirtualClock(world);
         long bytesPerSecond = chance.nextInt(8) == 0 ? 400_000 : 0;
-        wish = new Mirror.Wish(
+        options = new Mirror.Options(
                 "mirror", MirroredSite.TOPIC, "*", bytesPerSecond, Duration.ofMillis(300 + chance.nextInt(1_200)));
         toSource = new SimulatedClient(source.cluster(), machine);
         toDestination = new SimulatedClient(destination.cluster(), machine);
@@ -121,7 +121,7 @@ final class SimulatedMirror {
         var process = new Life();
         life = Optional.of(process);
         long startedMillis = clock.wallMillis();
-        var mirror = new Mirror(wish, process.site(toSource), process.site(toDestination), process, process);
+        var mirror = new Mirror(options, process.site(toSource), process.site(toDestination), process, process);
         var _ = (task == Task.ONCE ? mirror.runOnce() : mirror.run()).whenComplete((_, failure) -> {
             if (failure == null) {
                 history.add(new MirrorHistory.Finished(source.name(), startedMillis, clock.wallMillis()));
@@ -187,7 +187,8 @@ final class SimulatedMirror {
                 if (!isAlive()) return;
                 if (reply instanceof SimulatedClient.Reply.Answered(var frame)) answer.complete(frame);
                 else
-                    answer.completeExceptionally(new SiteException(SiteException.Kind.UNREACHABLE, to + ": no response"));
+                    answer.completeExceptionally(
+                            new SiteException(SiteException.Kind.UNREACHABLE, to + ": no response"));
             };
             boolean isSend =
                     call.code() == RequestCode.SEND_BATCH_MESSAGE || call.code() == RequestCode.SEND_MESSAGE_V2;
@@ -234,7 +235,7 @@ final class SimulatedMirror {
             long askedMillis = wallMillis() - (nanos() - askedNanos) / RunPlan.MILLI - 1;
             for (var queue : queues) {
                 if (!queue.trouble().isEmpty()) lastWords = queue.toString();
-                history.add(new MirrorHistory.Told(
+                history.add(new MirrorHistory.Reported(
                         source.name(),
                         new QueueId(queue.broker(), queue.topic(), queue.queue()),
                         askedMillis,

@@ -14,14 +14,14 @@ import java.util.random.RandomGenerator;
 final class SimulatedOperator {
     private static final long GLANCE_NANOS = 500 * RunPlan.MILLI;
     private static final long PATIENCE_NANOS = 2_000 * RunPlan.MILLI;
-    private static final int REFUSALS_BEFORE_LOSS = 2;
+    private static final int REJECTIONS_BEFORE_LOSS = 2;
 
     private final SimulatedCluster cluster;
     private final World world;
     private final RandomGenerator chance;
     private long leaderlessSinceNanos = -1;
     private boolean isAsking;
-    private int refusals;
+    private int rejections;
     private boolean hasAcceptedLoss;
     private boolean hasPromoted;
 
@@ -63,7 +63,7 @@ final class SimulatedOperator {
         leader.get().broker().orElseThrow().transfer(shard, member.id(), outcome -> {
             switch (outcome) {
                 case TransferOutcome.Transferred _ -> cluster.situations().met(Situation.TRANSFERRED);
-                case TransferOutcome.Refused _ -> cluster.situations().met(Situation.TRANSFER_REFUSED);
+                case TransferOutcome.Rejected _ -> cluster.situations().met(Situation.TRANSFER_REFUSED);
             }
         });
     }
@@ -72,7 +72,7 @@ final class SimulatedOperator {
         world.after(GLANCE_NANOS, this::look);
         if (cluster.leader().filter(leader -> !asksForAnother(leader)).isPresent()) {
             leaderlessSinceNanos = -1;
-            refusals = 0;
+            rejections = 0;
             return;
         }
         if (leaderlessSinceNanos < 0) leaderlessSinceNanos = world.nanos();
@@ -88,7 +88,7 @@ final class SimulatedOperator {
     }
 
     private void promote(SimulatedMember member) {
-        boolean accepts = cluster.plan().mayLoseData() && refusals >= REFUSALS_BEFORE_LOSS;
+        boolean accepts = cluster.plan().mayLoseData() && rejections >= REJECTIONS_BEFORE_LOSS;
         isAsking = true;
         hasPromoted = true;
         if (accepts) {
@@ -102,8 +102,8 @@ final class SimulatedOperator {
             isAsking = false;
             switch (outcome) {
                 case PromoteOutcome.Promoted _ -> cluster.situations().met(Situation.PROMOTED);
-                case PromoteOutcome.Refused _ -> {
-                    refusals++;
+                case PromoteOutcome.Rejected _ -> {
+                    rejections++;
                     cluster.situations().met(Situation.PROMOTION_REFUSED);
                 }
             }

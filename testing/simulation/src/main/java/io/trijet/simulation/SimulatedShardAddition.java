@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 /// An operator who adds the cluster's last shard during the other faults, and restarts the nodes whose disk failed to
 /// open it.
 final class SimulatedShardAddition {
-    private static final long MOST_PAUSE_NANOS = 3 * RunPlan.SECOND;
+    private static final long MAX_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long AGAIN_NANOS = RunPlan.SECOND;
     private static final long DOWN_NANOS = 50 * RunPlan.MILLI;
 
@@ -51,7 +51,7 @@ final class SimulatedShardAddition {
             if (isKnownTo(broker)) lacking().ifPresent(this::restart);
             else add(broker);
         });
-        world.after(isFinishing ? AGAIN_NANOS : chance.nextLong(MOST_PAUSE_NANOS), this::step);
+        world.after(isFinishing ? AGAIN_NANOS : chance.nextLong(MAX_PAUSE_NANOS), this::step);
     }
 
     private boolean isKnownTo(BrokerNode broker) {
@@ -61,8 +61,8 @@ final class SimulatedShardAddition {
     private void add(BrokerNode broker) {
         var known = broker.nodeList();
         var next = (known.isAsFormed() ? cluster.formedNodes() : known).withShard(shard);
-        broker.changeNodes(next, refusal -> {
-            if (refusal.isEmpty()) cluster.situations().met(Situation.SHARD_ADDED);
+        broker.changeNodes(next, rejection -> {
+            if (rejection.isEmpty()) cluster.situations().met(Situation.SHARD_ADDED);
         });
     }
 

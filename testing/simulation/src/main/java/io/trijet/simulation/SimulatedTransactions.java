@@ -88,27 +88,27 @@ final class SimulatedTransactions extends SimulatedApplication {
             if (chance.nextBoolean()) unsure.add(id);
             return;
         }
-        tell(leader, SendProtocol.physicalOffset(reply), SendProtocol.queueOffset(reply), commits);
+        report(leader, SendProtocol.physicalOffset(reply), SendProtocol.queueOffset(reply), commits);
         boolean isRepeated = chance.nextInt(8) == 0;
-        if (isRepeated) tell(leader, SendProtocol.physicalOffset(reply), SendProtocol.queueOffset(reply), commits);
+        if (isRepeated) report(leader, SendProtocol.physicalOffset(reply), SendProtocol.queueOffset(reply), commits);
     }
 
-    private void asked(SimulatedMember member, Frame question) {
-        if (question.code() != RequestCode.CHECK_TRANSACTION_STATE) return;
-        var id = String.valueOf(question.fields().get("msgId"));
+    private void asked(SimulatedMember member, Frame request) {
+        if (request.code() != RequestCode.CHECK_TRANSACTION_STATE) return;
+        var id = String.valueOf(request.fields().get("msgId"));
         situations.met(Situation.TRANSACTION_CHECKED);
         // The send is under way still, or the application is not sure yet.
         if (!ended.containsKey(id) || unsure.remove(id)) return;
-        tell(
+        report(
                 member,
-                SimulatedConsumer.number(question, "commitLogOffset"),
-                SimulatedConsumer.number(question, "tranStateTableOffset"),
+                SimulatedConsumer.number(request, "commitLogOffset"),
+                SimulatedConsumer.number(request, "tranStateTableOffset"),
                 ended.get(id).isCommitted());
     }
 
-    private void tell(SimulatedMember member, long physicalOffset, long queueOffset, boolean commits) {
+    private void report(SimulatedMember member, long physicalOffset, long queueOffset, boolean commits) {
         int outcome = commits ? MessageSysFlag.TRANSACTION_COMMIT : MessageSysFlag.TRANSACTION_ROLLBACK;
-        caller.tell(
+        caller.report(
                 member,
                 RequestCode.END_TRANSACTION,
                 Fields.builder()

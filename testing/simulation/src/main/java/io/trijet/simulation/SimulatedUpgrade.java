@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 /// An operator who upgrades a cluster from version 0.1.0 under load: upgrades one node at a time, occasionally rolls
 /// one back, and finishes the upgrade when all run the new version.
 final class SimulatedUpgrade {
-    private static final long MOST_PAUSE_NANOS = 2 * RunPlan.SECOND;
+    private static final long MAX_PAUSE_NANOS = 2 * RunPlan.SECOND;
     private static final long RESTART_NANOS = 100 * RunPlan.MILLI;
 
     private final SimulatedCluster cluster;
@@ -40,7 +40,7 @@ final class SimulatedUpgrade {
     }
 
     private void later(Runnable then) {
-        world.after(chance.nextLong(MOST_PAUSE_NANOS), then);
+        world.after(chance.nextLong(MAX_PAUSE_NANOS), then);
     }
 
     private void step() {

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 /// changes the replication factor. At the end all machines are present, and the last requested voters vote in every
 /// shard. Meanwhile the cluster repairs replicas automatically.
 final class SimulatedVoterChanges {
-    private static final long MOST_PAUSE_NANOS = 3 * RunPlan.SECOND;
+    private static final long MAX_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long AGAIN_NANOS = RunPlan.SECOND;
-    private static final int MOST_LISTED = 20;
+    private static final int MAX_LISTED = 20;
 
     private final SimulatedCluster cluster;
     private final World world;
@@ -32,10 +32,10 @@ final class SimulatedVoterChanges {
     private final RandomGenerator joins;
     private SortedSet<NodeId> wanted = new TreeSet<>();
     /// Of each broker name but the first; 0: every node keeps all, as in the end.
-    private int copies;
+    private int replicationFactor;
 
     private final Map<NodeId, String> racks = new TreeMap<>();
-    private int wishes;
+    private int changeCount;
     private boolean isAccepted;
     private boolean isLast;
     /// The newest list that any node knew.
@@ -54,15 +54,15 @@ final class SimulatedVoterChanges {
     }
 
     void start() {
-        if (isOn()) world.after(chance.nextLong(MOST_PAUSE_NANOS), this::step);
+        if (isOn()) world.after(chance.nextLong(MAX_PAUSE_NANOS), this::step);
     }
 
     private void step() {
         if (isLast) return;
-        wish();
+        requestChange();
         ask();
         joinBySelf();
-        world.after(chance.nextLong(MOST_PAUSE_NANOS), this::step);
+        world.after(chance.nextLong(MAX_PAUSE_NANOS), this::step);
     }
 
     /// One machine in three that are not in the cluster does not wait for the operator.
@@ -80,19 +80,19 @@ final class SimulatedVoterChanges {
             var nodes = new TreeSet<NodeId>();
             for (var member : cluster.members()) if (chance.nextBoolean()) nodes.add(member.id());
             boolean areTooMany = isLast && nodes.size() > NodeConfig.MAX_FORMED;
-            if (nodes.size() != 2 && nodes.size() >= cluster.plan().leastVoters() && !areTooMany) return nodes;
+            if (nodes.size() != 2 && nodes.size() >= cluster.plan().minVoters() && !areTooMany) return nodes;
         }
     }
 
-    private void wish() {
+    private void requestChange() {
         // Every other time, so that those which vote no more can leave.
-        boolean staySo = !isLast && !newest.isAsFormed() && wishes % 2 == 0;
+        boolean staySo = !isLast && !newest.isAsFormed() && changeCount % 2 == 0;
         wanted = staySo ? new TreeSet<>(newest.with(NodeList.Role.VOTER)) : any();
-        copies = isLast || chance.nextBoolean() ? 0 : 3;
+        replicationFactor = isLast || chance.nextBoolean() ? 0 : 3;
         // So many cannot all keep everything.
-        if (wanted.size() > NodeConfig.MAX_FORMED) copies = 3;
-        if (copies > 0) for (var member : cluster.members()) racks.put(member.id(), "r" + chance.nextInt(4));
-        wishes++;
+        if (wanted.size() > NodeConfig.MAX_FORMED) replicationFactor = 3;
+        if (replicationFactor > 0) for (var member : cluster.members()) racks.put(member.id(), "r" + chance.nextInt(4));
+        changeCount++;
         isAccepted = false;
     }
 
@@ -110,14 +110,15 @@ final class SimulatedVoterChanges {
         var next = (known.isAsFormed() ? cluster.formedNodes() : isLast ? withNobodyAway(known) : known)
                 .after(wanted, coming(known), leaving(known))
                 .withRacks(racks)
-                .withCopies(copies, broker.config().added().count(known));
-        int asking = wishes;
-        broker.changeNodes(next, refusal -> {
-            cluster.situations().met(refusal.isEmpty() ? Situation.VOTERS_WANTED : Situation.VOTERS_REFUSED);
-            if (refusal.isPresent()) return;
+                .withReplicationFactor(
+                        replicationFactor, broker.config().added().count(known));
+        int asking = changeCount;
+        broker.changeNodes(next, rejection -> {
+            cluster.situations().met(rejection.isEmpty() ? Situation.VOTERS_WANTED : Situation.VOTERS_REFUSED);
+            if (rejection.isPresent()) return;
             follow(next);
             boolean areAllThere = next.present().size() == cluster.members().size();
-            if (asking == wishes && (areAllThere || !isLast)) isAccepted = true;
+            if (asking == changeCount && (areAllThere || !isLast)) isAccepted = true;
         });
     }
 
@@ -141,9 +142,9 @@ final class SimulatedVoterChanges {
 
     /// One that votes no more. A cluster can have so many nodes in its life only.
     private Set<NodeId> leaving(NodeList known) {
-        int most =
-                Math.min(MOST_LISTED, NodeConfig.MAX_MEMBERS - cluster.members().size());
-        if (isLast || known.nodes().size() > most) return Set.of();
+        int max =
+                Math.min(MAX_LISTED, NodeConfig.MAX_MEMBERS - cluster.members().size());
+        if (isLast || known.nodes().size() > max) return Set.of();
         return known.with(NodeList.Role.LEARNER).stream()
                 .filter(node -> !wanted.contains(node))
                 .limit(1)
@@ -165,7 +166,7 @@ final class SimulatedVoterChanges {
     /// Its last process may run on for a while.
     private void retire(SimulatedMember member) {
         cluster.situations().met(Situation.NODE_REMOVED);
-        world.after(isLast ? 0 : chance.nextLong(MOST_PAUSE_NANOS), () -> {
+        world.after(isLast ? 0 : chance.nextLong(MAX_PAUSE_NANOS), () -> {
             member.retire();
             retiring.remove(member);
         });
@@ -178,8 +179,8 @@ final class SimulatedVoterChanges {
         isLast = true;
         wanted = new TreeSet<>(
                 cluster.members().stream().map(SimulatedMember::id).toList());
-        copies = 3;
-        wishes++;
+        replicationFactor = 3;
+        changeCount++;
         isAccepted = false;
         insist();
     }
@@ -188,7 +189,7 @@ final class SimulatedVoterChanges {
     void finish() {
         if (!isOn()) return;
         isLast = true;
-        wish();
+        requestChange();
         insist();
     }
 
@@ -205,8 +206,8 @@ final class SimulatedVoterChanges {
 
     private boolean hasWanted(String shard) {
         var voters = newest.votersOf(cluster.shards().indexOf(shard));
-        boolean areAll = copies == 0 && voters.equals(wanted);
-        boolean areSome = copies > 0 && wanted.containsAll(voters) && voters.size() < wanted.size();
+        boolean areAll = replicationFactor == 0 && voters.equals(wanted);
+        boolean areSome = replicationFactor > 0 && wanted.containsAll(voters) && voters.size() < wanted.size();
         return (areAll || areSome)
                 && cluster.leader(shard)
                         .filter(leader -> voters.contains(leader.id()))

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// Safety: no check may fail, whatever the faults. Liveness: after the repair, sends must be acknowledged and
 /// replicas must become equal within bounded virtual time.
 final class SimulationRun {
-    private static final int MOST_VIOLATIONS = 5;
+    private static final int MAX_VIOLATIONS = 5;
     private static final long FORM_NANOS = 20 * RunPlan.SECOND;
     private static final long RECOVER_NANOS = 90 * RunPlan.SECOND;
     private static final long SETTLE_NANOS = 90 * RunPlan.SECOND;
@@ -45,11 +45,11 @@ final class SimulationRun {
     private final SimulatedVoterChanges voterChanges;
     private final SimulatedShardAddition addition;
     private final SimulatedFifoTopic fifo;
-    private final Demands demands;
+    private final LivenessChecks demands;
     private final Convergence convergence;
     private final EntitlementWatcher entitlement;
     private final SimulatedLoad load;
-    private final GrpcLoad version5;
+    private final SimulatedGrpcLoad version5;
     private final FaultInjector faults;
     private final SimulatedBackups backups;
     private final SecondCluster second;
@@ -67,11 +67,11 @@ final class SimulationRun {
         voterChanges = new SimulatedVoterChanges(cluster);
         addition = new SimulatedShardAddition(cluster);
         fifo = new SimulatedFifoTopic(cluster, this::violated);
-        demands = new Demands(cluster);
+        demands = new LivenessChecks(cluster);
         convergence = new Convergence(cluster);
         entitlement = new EntitlementWatcher(cluster);
         load = new SimulatedLoad(cluster, demands);
-        version5 = new GrpcLoad(cluster, demands, this::violated);
+        version5 = new SimulatedGrpcLoad(cluster, demands, this::violated);
         faults = new FaultInjector(
                 cluster,
                 operator,
@@ -94,7 +94,7 @@ final class SimulationRun {
     RunResult run() {
         try {
             perform();
-        } catch (Demands.Unmet unmet) {
+        } catch (LivenessChecks.Unmet unmet) {
             violations.add(unmet.violation());
         } catch (IOException | RuntimeException | AssertionError e) {
             violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
@@ -177,7 +177,7 @@ final class SimulationRun {
     }
 
     private void violated(Violation violation) {
-        if (violations.size() < MOST_VIOLATIONS) violations.add(violation);
+        if (violations.size() < MAX_VIOLATIONS) violations.add(violation);
     }
 
     /// After the repair every producer must soon be acknowledged.

@@ -46,7 +46,7 @@ final class StaleDisk {
             cluster.world().after(moreNanos, () -> restore(down));
         } else {
             if (member.isServing() && wentOn())
-                for (var other : others()) if (hear(other)) heard.merge(other.id(), 1, Integer::sum);
+                for (var other : others()) if (receive(other)) heard.merge(other.id(), 1, Integer::sum);
             cluster.world().after(GLANCE_NANOS, () -> restoreLater(moreNanos, down));
         }
     }
@@ -60,7 +60,7 @@ final class StaleDisk {
     }
 
     /// True if the two can exchange messages.
-    private boolean hear(SimulatedMember other) {
+    private boolean receive(SimulatedMember other) {
         return other.isServing() && hears(member, other) && hears(other, member);
     }
 

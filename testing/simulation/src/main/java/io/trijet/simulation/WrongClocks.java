@@ -8,9 +8,9 @@ import java.util.random.RandomGenerator;
 /// Machines whose wall clocks are wrong, by seconds or by months. If there are other machines to compare with, most
 /// clocks are correct at any time.
 final class WrongClocks extends FaultSource {
-    private static final long LEAST_MILLIS = 2_000;
+    private static final long MIN_MILLIS = 2_000;
     /// 2 s, doubled so often, is 97 days.
-    private static final int MOST_DOUBLINGS = 22;
+    private static final int MAX_DOUBLINGS = 22;
 
     WrongClocks(FaultSource kind) {
         super(kind);
@@ -23,12 +23,12 @@ final class WrongClocks extends FaultSource {
     }
 
     /// How many clocks may be wrong at a time, also while the cluster is as small as it began.
-    static int most(RunPlan plan) {
+    static int max(RunPlan plan) {
         return Math.max(1, (plan.initialMembers() - 1) / 2);
     }
 
     static void set(VirtualClock clock, RandomGenerator chance) {
-        long millis = LEAST_MILLIS + chance.nextLong(LEAST_MILLIS << chance.nextInt(MOST_DOUBLINGS));
+        long millis = MIN_MILLIS + chance.nextLong(MIN_MILLIS << chance.nextInt(MAX_DOUBLINGS));
         clock.setWall(chance.nextInt(3) == 0 ? -millis : millis);
     }
 
@@ -42,7 +42,7 @@ final class WrongClocks extends FaultSource {
         if (isPutRight) {
             clock.setWall(0);
             met(Situation.CLOCK_PUT_RIGHT);
-        } else if (!clock.isWallRight() || wrong < most(cluster.plan())) {
+        } else if (!clock.isWallRight() || wrong < max(cluster.plan())) {
             set(clock, chance);
             met(Situation.CLOCK_SET_WRONG);
         }

@@ -8,7 +8,7 @@ import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.checker.Guarantee;
@@ -21,15 +21,16 @@ import org.junit.jupiter.api.Test;
 /// Survivors without a majority go on after an operator's command. Of three nodes n1 survives.
 final class ForcedRecoveryTest {
     private static final String SHARD = SimulatedCluster.SHARD;
-    private static final RecoveryWish KEEP = new RecoveryWish(false, true, true);
+    private static final RecoveryRequest KEEP = new RecoveryRequest(false, true, true);
 
     private static void lose(Scene scene, int... numbers) {
         for (int number : numbers) scene.cutPower(scene.member(number));
         scene.pass(3_000);
     }
 
-    private static void recover(Scene scene, int number, RecoveryWish wish) {
-        assertThat(scene.recover(scene.member(number), SHARD, wish).verdict()).isEqualTo(RecoveryOutcome.Verdict.DONE);
+    private static void recover(Scene scene, int number, RecoveryRequest request) {
+        assertThat(scene.recover(scene.member(number), SHARD, request).verdict())
+                .isEqualTo(RecoveryOutcome.Verdict.DONE);
         scene.until(
                 "it serves",
                 () -> scene.leads(scene.member(number)) && scene.member(number).letsIn());
@@ -60,7 +61,7 @@ final class ForcedRecoveryTest {
         scene.isolate(scene.member(1));
         send(scene, 0, "c", "d");
         scene.pass(3_000);
-        recover(scene, 1, RecoveryWish.ACCEPT_DATA_LOSS);
+        recover(scene, 1, RecoveryRequest.ACCEPT_DATA_LOSS);
         send(scene, 1, "x", "y", "z");
         return scene;
     }
@@ -71,7 +72,7 @@ final class ForcedRecoveryTest {
         scene.sendAcknowledged(20);
         lose(scene, 0, 2);
 
-        recover(scene, 1, RecoveryWish.WITHOUT_LOSS);
+        recover(scene, 1, RecoveryRequest.WITHOUT_LOSS);
         scene.sendAcknowledged(5);
         assertThat(scene.member(1).broker().orElseThrow().warnings()).anyMatch(why -> why.contains("only [n1]"));
         restore(scene);
@@ -89,13 +90,14 @@ final class ForcedRecoveryTest {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(3);
         lose(scene, 0);
-        assertThat(scene.recover(scene.member(1), SHARD, RecoveryWish.ACCEPT_DATA_LOSS)
+        assertThat(scene.recover(scene.member(1), SHARD, RecoveryRequest.ACCEPT_DATA_LOSS)
                         .verdict())
                 .isEqualTo(RecoveryOutcome.Verdict.NEEDLESS);
 
         lose(scene, 2);
-        for (var wish : List.of(RecoveryWish.PLAN, RecoveryWish.WITHOUT_LOSS, new RecoveryWish(true, true, false))) {
-            var plan = scene.recover(scene.member(1), SHARD, wish);
+        for (var request :
+                List.of(RecoveryRequest.PLAN, RecoveryRequest.WITHOUT_LOSS, new RecoveryRequest(true, true, false))) {
+            var plan = scene.recover(scene.member(1), SHARD, request);
             assertThat(plan.verdict()).isEqualTo(RecoveryOutcome.Verdict.POSSIBLE);
             assertThat(plan.mayLose()).isTrue();
             assertThat(plan.generation()).isZero();
@@ -115,10 +117,10 @@ final class ForcedRecoveryTest {
         scene.cluster().network().healAll();
         scene.pass(3_000);
 
-        var behind = scene.recover(scene.member(3), SHARD, RecoveryWish.ACCEPT_DATA_LOSS);
+        var behind = scene.recover(scene.member(3), SHARD, RecoveryRequest.ACCEPT_DATA_LOSS);
         assertThat(behind.verdict()).isEqualTo(RecoveryOutcome.Verdict.POSSIBLE);
         assertThat(behind.founder()).contains(scene.member(4).id());
-        recover(scene, 4, RecoveryWish.ACCEPT_DATA_LOSS);
+        recover(scene, 4, RecoveryRequest.ACCEPT_DATA_LOSS);
 
         scene.until(
                 "both vote",
@@ -136,11 +138,11 @@ final class ForcedRecoveryTest {
         scene.untilEqual();
         lose(scene, 0, 2, 4);
 
-        var plan = scene.recover(scene.member(1), SHARD, RecoveryWish.WITHOUT_LOSS);
+        var plan = scene.recover(scene.member(1), SHARD, RecoveryRequest.WITHOUT_LOSS);
         assertThat(plan.verdict()).isEqualTo(RecoveryOutcome.Verdict.POSSIBLE);
         assertThat(plan.mayLose()).isTrue();
 
-        recover(scene, 1, RecoveryWish.ACCEPT_DATA_LOSS);
+        recover(scene, 1, RecoveryRequest.ACCEPT_DATA_LOSS);
         restore(scene);
         scene.judge(Guarantee.KEPT);
     }
@@ -157,7 +159,7 @@ final class ForcedRecoveryTest {
         }
         scene.pass(3_000);
 
-        assertThat(scene.recover(scene.member(1), SHARD, RecoveryWish.ACCEPT_DATA_LOSS)
+        assertThat(scene.recover(scene.member(1), SHARD, RecoveryRequest.ACCEPT_DATA_LOSS)
                         .verdict())
                 .isEqualTo(RecoveryOutcome.Verdict.DONE);
 
@@ -187,7 +189,7 @@ final class ForcedRecoveryTest {
         scene.pass(2_000);
         assertThat(scene.leads(leader)).isTrue();
 
-        assertThat(scene.recover(leader, SHARD, RecoveryWish.PLAN).verdict())
+        assertThat(scene.recover(leader, SHARD, RecoveryRequest.PLAN).verdict())
                 .isEqualTo(RecoveryOutcome.Verdict.POSSIBLE);
     }
 
@@ -199,7 +201,7 @@ final class ForcedRecoveryTest {
         scene.start(scene.member(1));
         scene.pass(3_000);
 
-        var outcome = scene.recover(scene.member(1), SHARD, RecoveryWish.ACCEPT_DATA_LOSS);
+        var outcome = scene.recover(scene.member(1), SHARD, RecoveryRequest.ACCEPT_DATA_LOSS);
 
         assertThat(outcome.verdict()).isEqualTo(RecoveryOutcome.Verdict.REFUSED);
         assertThat(outcome.why()).contains("restore a backup");
@@ -215,13 +217,13 @@ final class ForcedRecoveryTest {
             lose(scene, 0, 2);
             var founder = scene.member(1);
             failPowerAt(founder, call);
-            founder.broker().orElseThrow().recover(SHARD, RecoveryWish.ACCEPT_DATA_LOSS, (_, _) -> {});
+            founder.broker().orElseThrow().recover(SHARD, RecoveryRequest.ACCEPT_DATA_LOSS, (_, _) -> {});
             scene.pass(1_000);
             founder.machine().disk().faults().clear();
             scene.start(founder);
             scene.pass(2_000);
 
-            assertThat(scene.recover(founder, SHARD, RecoveryWish.ACCEPT_DATA_LOSS)
+            assertThat(scene.recover(founder, SHARD, RecoveryRequest.ACCEPT_DATA_LOSS)
                             .generation())
                     .as("call " + call)
                     .isOne();
@@ -262,7 +264,7 @@ final class ForcedRecoveryTest {
         send(scene, 0, "c", "d");
         long theirEnd = scene.replication(scene.member(0)).end();
         lose(scene, 0, 2);
-        recover(scene, 1, RecoveryWish.ACCEPT_DATA_LOSS);
+        recover(scene, 1, RecoveryRequest.ACCEPT_DATA_LOSS);
         while (scene.replication(scene.member(1)).start() < theirEnd + 8 * 1024) scene.sendAcknowledged(50);
 
         restore(scene);
@@ -337,7 +339,7 @@ final class ForcedRecoveryTest {
         scene.untilEqual();
         scene.isolate(scene.member(1));
         lose(scene, 0);
-        for (int number : List.of(1, 2)) recover(scene, number, RecoveryWish.ACCEPT_DATA_LOSS);
+        for (int number : List.of(1, 2)) recover(scene, number, RecoveryRequest.ACCEPT_DATA_LOSS);
         send(scene, 1, "x");
         send(scene, 2, "y", "z");
 
@@ -346,7 +348,7 @@ final class ForcedRecoveryTest {
 
         assertThat(scene.cluster().leader()).isEmpty();
         assertThat(scene.replication(scene.member(2)).trouble()).contains("[n1]", "--keep");
-        assertThat(scene.recover(scene.member(1), SHARD, RecoveryWish.ACCEPT_DATA_LOSS)
+        assertThat(scene.recover(scene.member(1), SHARD, RecoveryRequest.ACCEPT_DATA_LOSS)
                         .verdict())
                 .isEqualTo(RecoveryOutcome.Verdict.CONTESTED);
         assertThat(scene.recover(scene.member(1), SHARD, KEEP).verdict()).isEqualTo(RecoveryOutcome.Verdict.DONE);

@@ -7,7 +7,7 @@ import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationView;
 import io.trijet.shard.config.NodeList;
 import java.util.ArrayList;
@@ -48,17 +48,17 @@ final class GrownRecoveryTest {
     }
 
     private void change(NodeList next) {
-        var refusals = new ArrayList<Optional<String>>();
-        scene.leader().broker().orElseThrow().changeNodes(next, refusals::add);
-        scene.until("the list is logged", () -> !refusals.isEmpty());
-        assertThat(refusals).containsExactly(Optional.empty());
+        var rejections = new ArrayList<Optional<String>>();
+        scene.leader().broker().orElseThrow().changeNodes(next, rejections::add);
+        scene.until("the list is logged", () -> !rejections.isEmpty());
+        assertThat(rejections).containsExactly(Optional.empty());
     }
 
     private void grow() {
         var coming = new TreeMap<NodeId, Address>();
         for (var member : cluster.members().subList(1, 5)) coming.put(member.id(), member.memberAddress());
         var all = cluster.members().stream().map(SimulatedMember::id).collect(Collectors.toSet());
-        var next = cluster.formedNodes().after(all, coming, Set.of()).withCopies(3, 3);
+        var next = cluster.formedNodes().after(all, coming, Set.of()).withReplicationFactor(3, 3);
         change(next);
         cluster.members().forEach(member -> member.belongsTo(next));
         scene.until("all vote", this::isFulfilled);
@@ -103,7 +103,7 @@ final class GrownRecoveryTest {
         for (var rack : List.of("east", "west")) change(withRack(rack));
         for (var member : cluster.members()) if (member != survivor) scene.cutPower(member);
         scene.pass(3_000);
-        assertThat(scene.recover(survivor, SimulatedCluster.SHARD, RecoveryWish.ACCEPT_DATA_LOSS)
+        assertThat(scene.recover(survivor, SimulatedCluster.SHARD, RecoveryRequest.ACCEPT_DATA_LOSS)
                         .verdict())
                 .isEqualTo(RecoveryOutcome.Verdict.DONE);
         scene.pass(500);

@@ -90,17 +90,17 @@ final class LongRunTest {
     }
 
     private static void forgetIndexes(SimulatedMember member) throws IOException {
-        var group = member.machine().disk().directory("group-0");
+        var shard = member.machine().disk().directory("group-0");
         for (var index : List.of("queues", "keys")) {
-            var directory = group.directory(index);
+            var directory = shard.directory(index);
             for (var name : directory.names()) directory.delete(name);
-            directory.forceNames();
+            directory.fsyncNames();
         }
     }
 
     private static boolean isIndexed(SimulatedMember member) {
         return SimulatedCluster.shard(member, SimulatedCluster.SHARD)
-                .filter(group -> group.indexedEnd() >= LOG_BYTES)
+                .filter(shard -> shard.indexedEnd() >= LOG_BYTES)
                 .isPresent();
     }
 
@@ -125,7 +125,7 @@ final class LongRunTest {
         }
 
         @Override
-        public void refused(String why) {
+        public void rejected(String why) {
             throw new AssertionError(why);
         }
     }

@@ -96,7 +96,7 @@ final class PowerAndDiskTest {
         scene.sendAcknowledged(5);
         var node = scene.member(0);
         node.excuse();
-        node.machine().disk().faults().failForces(name -> true, 1);
+        node.machine().disk().faults().failFsyncs(name -> true, 1);
         assertThat(scene.send()).isEqualTo(SendOutcome.UNKNOWN);
         scene.until(
                 "the process has ended and begun again",

@@ -13,7 +13,7 @@ import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.simulation.checker.Checks;
@@ -236,10 +236,10 @@ final class Scene {
                 .isPresent();
     }
 
-    RecoveryOutcome recover(SimulatedMember member, String shard, RecoveryWish wish) {
+    RecoveryOutcome recover(SimulatedMember member, String shard, RecoveryRequest request) {
         return await(
                 "the end of a recovery",
-                done -> member.broker().orElseThrow().recover(shard, wish, (outcome, _) -> done.add(outcome)));
+                done -> member.broker().orElseThrow().recover(shard, request, (outcome, _) -> done.add(outcome)));
     }
 
     /// What a member answers to `caller`.
@@ -266,7 +266,7 @@ final class Scene {
         member.holdDown();
         member.leave(linger, new GracefulStop.Listener() {
             @Override
-            public void refused() {}
+            public void rejected() {}
 
             @Override
             public void steppedDown() {}
@@ -293,7 +293,7 @@ final class Scene {
     }
 
     private static Optional<ReplicationView> seen(SimulatedMember member) {
-        return SimulatedCluster.shard(member, SimulatedCluster.SHARD).map(group -> group.replication());
+        return SimulatedCluster.shard(member, SimulatedCluster.SHARD).map(shard -> shard.replication());
     }
 
     /// How many replicas the leader counts as in sync.
@@ -325,8 +325,8 @@ final class Scene {
     boolean hasTopic(String topic) {
         return cluster.leader()
                 .flatMap(leader -> SimulatedCluster.shard(leader, SimulatedCluster.SHARD))
-                .filter(group ->
-                        group.topics().stream().anyMatch(config -> config.name().equals(topic)))
+                .filter(shard ->
+                        shard.topics().stream().anyMatch(config -> config.name().equals(topic)))
                 .isPresent();
     }
 

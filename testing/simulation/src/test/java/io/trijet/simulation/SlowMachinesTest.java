@@ -68,7 +68,7 @@ final class SlowMachinesTest {
     void every_shard_gets_a_lasting_leader_though_every_force_takes_a_second(long seed) throws IOException {
         var world = new World(seed);
         var cluster = cluster(world);
-        for (var member : cluster.members()) member.machine().disk().forceTakes(RunPlan.SECOND, RunPlan.SECOND);
+        for (var member : cluster.members()) member.machine().disk().fsyncTakes(RunPlan.SECOND, RunPlan.SECOND);
         cluster.start();
         assertLedForLong(world, cluster);
     }

@@ -66,7 +66,7 @@ final class SwitchTest {
         scene.sendAcknowledged(5);
         scene.isolate(scene.member(2));
         scene.pass(3_000);
-        assertThat(scene.promote(scene.member(2), false)).isInstanceOf(PromoteOutcome.Refused.class);
+        assertThat(scene.promote(scene.member(2), false)).isInstanceOf(PromoteOutcome.Rejected.class);
         assertThat(scene.sendTo(scene.member(0))).isEqualTo(SendOutcome.OK);
         scene.cluster().network().healAll();
         scene.until("sends are acknowledged", () -> scene.send() == SendOutcome.OK);

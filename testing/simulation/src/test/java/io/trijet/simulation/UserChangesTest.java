@@ -117,7 +117,7 @@ final class UserChangesTest {
             return member.broker()
                     .orElseThrow()
                     .access()
-                    .refusal(given, OperatorAccess.toCluster(Action.GET), "test", "10.0.0.1")
+                    .rejection(given, OperatorAccess.toCluster(Action.GET), "test", "10.0.0.1")
                     .filter(why -> why.contains("no such user") || why.contains("does not know"))
                     .isEmpty();
         }

@@ -10,10 +10,10 @@ public final class DiskFaults {
     static final Predicate<String> NONE = _ -> false;
 
     private Predicate<String> failingWrites = NONE;
-    private Predicate<String> failingForces = NONE;
+    private Predicate<String> failingFsyncs = NONE;
     private Predicate<String> failingReads = NONE;
     private Predicate<String> lostWrites = NONE;
-    private int forcesToFail;
+    private int fsyncsToFail;
     private int writesToFail;
     private int readsToFail;
     private int writesToLose;
@@ -32,9 +32,9 @@ public final class DiskFaults {
     }
 
     /// The next `count` fsyncs of matching files fail; the bytes that they should have made durable are dropped.
-    public void failForces(Predicate<String> files, int count) {
-        failingForces = files;
-        forcesToFail = count;
+    public void failFsyncs(Predicate<String> files, int count) {
+        failingFsyncs = files;
+        fsyncsToFail = count;
     }
 
     /// The next `count` writes to such files fail, some after a part was written.
@@ -93,14 +93,14 @@ public final class DiskFaults {
 
     /// Turns all faults off.
     public void clear() {
-        forcesToFail = writesToFail = readsToFail = writesToLose = writesToMisdirect = 0;
+        fsyncsToFail = writesToFail = readsToFail = writesToLose = writesToMisdirect = 0;
         crashAtCall = Long.MAX_VALUE;
         slowUntilNanos = 0;
         hangUntil(0);
     }
 
-    boolean failsForce(String name) {
-        return forcesToFail > 0 && failingForces.test(name) && forcesToFail-- > 0;
+    boolean failsFsync(String name) {
+        return fsyncsToFail > 0 && failingFsyncs.test(name) && fsyncsToFail-- > 0;
     }
 
     boolean failsWrite(String name) {

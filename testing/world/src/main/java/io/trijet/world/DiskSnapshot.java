@@ -25,7 +25,7 @@ public final class DiskSnapshot {
     public void restoreTo(SimulatedDisk disk) throws IOException {
         for (var name : disk.names()) disk.delete(name);
         for (var file : files.entrySet()) disk.replace(file.getKey(), MemorySegment.ofArray(file.getValue()));
-        disk.forceNames();
+        disk.fsyncNames();
         for (var name : disk.directories())
             below.getOrDefault(name, new DiskSnapshot()).restoreTo(disk.directory(name));
     }

@@ -28,7 +28,7 @@ final class FileImage {
     private final BitSet unreadable = new BitSet();
     // Older images that mappings still show, although the file has grown past them.
     private final List<MemorySegment> outgrown = new ArrayList<>();
-    private final List<Snapshot> forcing = new ArrayList<>();
+    private final List<Snapshot> fsyncing = new ArrayList<>();
 
     private Runnable whenResized = () -> {};
 
@@ -49,8 +49,8 @@ final class FileImage {
         return length;
     }
 
-    boolean isUnforced() {
-        return !dirty.isEmpty() || !forcing.isEmpty() || length != durableLength;
+    boolean isUnsynced() {
+        return !dirty.isEmpty() || !fsyncing.isEmpty() || length != durableLength;
     }
 
     /// Number of sectors that a write of `[position, position + size)` must allocate.
@@ -130,40 +130,40 @@ final class FileImage {
     }
 
     /// Begins an fsync of the sectors that are dirty now.
-    Snapshot beginForce() {
+    Snapshot beginFsync() {
         int[] sectors = dirty.stream().toArray();
         var content = new byte[sectors.length * SECTOR];
         for (int i = 0; i < sectors.length; i++)
             MemorySegment.copy(cached, ValueLayout.JAVA_BYTE, (long) sectors[i] * SECTOR, content, i * SECTOR, SECTOR);
         dirty.clear();
         var snapshot = new Snapshot(length, sectors, content);
-        forcing.add(snapshot);
+        fsyncing.add(snapshot);
         return snapshot;
     }
 
     /// Completes an fsync successfully.
-    void endForce(Snapshot snapshot) {
-        if (!forcing.remove(snapshot)) return;
+    void endFsync(Snapshot snapshot) {
+        if (!fsyncing.remove(snapshot)) return;
         for (int i = 0; i < snapshot.sectors.length; i++) settle(snapshot, i);
         durableLength = snapshot.length;
     }
 
     /// Fails an fsync: some of its sectors reached the medium. The rest are dropped: clean in the cache, but not
     /// durable.
-    void failForce(Snapshot snapshot, RandomGenerator chance) {
-        if (!forcing.remove(snapshot)) return;
+    void failFsync(Snapshot snapshot, RandomGenerator chance) {
+        if (!fsyncing.remove(snapshot)) return;
         for (int i = 0; i < snapshot.sectors.length; i++) if (chance.nextInt(4) == 0) settle(snapshot, i);
     }
 
     /// Completes every fsync in progress: one that began later and has just completed covers them.
-    void endForces() {
-        for (var snapshot : List.copyOf(forcing)) endForce(snapshot);
+    void endFsyncs() {
+        for (var snapshot : List.copyOf(fsyncing)) endFsync(snapshot);
     }
 
     /// The kernel writes back the sector at `position` on its own. With `isLost` the write has no effect.
     void writeBack(long position, boolean isLost) {
         int sector = sectorOf(position);
-        if (!dirty.get(sector) || isForcing(sector)) return;
+        if (!dirty.get(sector) || isFsyncing(sector)) return;
         dirty.clear(sector);
         if (!isLost) settle(sector, cached, (long) sector * SECTOR);
     }
@@ -172,14 +172,14 @@ final class FileImage {
     /// Afterwards the cache equals the medium. Returns how many sectors were lost.
     int losePower(RandomGenerator chance, double survival) {
         int lost = 0;
-        for (var snapshot : forcing) {
+        for (var snapshot : fsyncing) {
             for (int i = 0; i < snapshot.sectors.length; i++) {
                 if (chance.nextDouble() < survival) settle(snapshot, i);
                 else lost++;
             }
             if (chance.nextDouble() < survival) durableLength = snapshot.length;
         }
-        forcing.clear();
+        fsyncing.clear();
         for (int sector = dirty.nextSetBit(0); sector >= 0; sector = dirty.nextSetBit(sector + 1)) {
             if (chance.nextDouble() < survival) settle(sector, cached, (long) sector * SECTOR);
             else lost++;
@@ -197,7 +197,7 @@ final class FileImage {
     /// Drops clean pages from the cache: bytes that a failed fsync dropped show their old content again.
     void evictClean(long position, long size) {
         for (int sector = sectorOf(position); sector < sectorOf(position + size); sector++) {
-            if (!dirty.get(sector) && !isForcing(sector)) showPlatter(sector);
+            if (!dirty.get(sector) && !isFsyncing(sector)) showPlatter(sector);
         }
     }
 
@@ -249,7 +249,7 @@ final class FileImage {
     /// Removes the end of the file from the medium.
     void shorten(long size) {
         resize(size);
-        endForce(beginForce());
+        endFsync(beginFsync());
     }
 
     byte[] cachedBytes() {
@@ -277,8 +277,8 @@ final class FileImage {
             MemorySegment.copy(durable, (int) from, cached, ValueLayout.JAVA_BYTE, from, SECTOR);
     }
 
-    private boolean isForcing(int sector) {
-        for (var snapshot : forcing) if (Arrays.binarySearch(snapshot.sectors, sector) >= 0) return true;
+    private boolean isFsyncing(int sector) {
+        for (var snapshot : fsyncing) if (Arrays.binarySearch(snapshot.sectors, sector) >= 0) return true;
         return false;
     }
 

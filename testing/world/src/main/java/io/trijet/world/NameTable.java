@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 final class NameTable {
     private final TreeMap<String, FileImage> seen = new TreeMap<>();
     private final TreeMap<String, FileImage> durable = new TreeMap<>();
-    private final Deque<Change> unforced = new ArrayDeque<>();
+    private final Deque<Change> unsynced = new ArrayDeque<>();
     private long settled;
 
     /// Sum over the files that processes see, which every write asks for; -1 after a change.
@@ -53,7 +53,7 @@ final class NameTable {
     Collection<FileImage> allFiles() {
         Set<FileImage> all = new LinkedHashSet<>(seen.values());
         all.addAll(durable.values());
-        for (var change : unforced) {
+        for (var change : unsynced) {
             if (change instanceof Change.Put put) all.add(put.file);
         }
         return all;
@@ -71,7 +71,7 @@ final class NameTable {
         seen.put(name, file);
         file.whenResized(this::resized);
         resized();
-        unforced.add(new Change.Put(name, file));
+        unsynced.add(new Change.Put(name, file));
     }
 
     void move(String from, String to) {
@@ -79,34 +79,34 @@ final class NameTable {
         if (file == null) throw new IllegalArgumentException("no file " + from);
         seen.put(to, file);
         resized();
-        unforced.add(new Change.Move(from, to, file));
+        unsynced.add(new Change.Move(from, to, file));
     }
 
     void drop(String name) {
         seen.remove(name);
         resized();
-        unforced.add(new Change.Drop(name));
+        unsynced.add(new Change.Drop(name));
     }
 
     /// Number of changes so far.
     long changes() {
-        return settled + unforced.size();
+        return settled + unsynced.size();
     }
 
     /// Makes the first `count` changes durable, in their order.
-    void force(long changes) {
-        for (; settled < changes; settled++) apply(unforced.removeFirst());
+    void fsync(long changes) {
+        for (; settled < changes; settled++) apply(unsynced.removeFirst());
     }
 
     /// Power cut. Returns how many changes were lost.
     int losePower(RandomGenerator chance, double survival) {
         int lost = 0;
-        for (var change : unforced) {
+        for (var change : unsynced) {
             if (chance.nextDouble() < survival) apply(change);
             else lost++;
         }
         settled = changes();
-        unforced.clear();
+        unsynced.clear();
         seen.clear();
         seen.putAll(durable);
         resized();

@@ -2,7 +2,7 @@
 package io.trijet.world;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,7 +15,7 @@ final class OpenFile implements DiskFile {
     private final String path;
     private final FileImage file;
     private final long process;
-    private long lastForceEndNanos;
+    private long lastFsyncEndNanos;
     private boolean isClosed;
 
     OpenFile(SimulatedMedium medium, String path, FileImage file) {
@@ -68,36 +68,36 @@ final class OpenFile implements DiskFile {
     }
 
     @Override
-    public void force() throws IOException {
+    public void fsync() throws IOException {
         check();
         if (medium.change(path, 0)) throw medium.die("force " + path);
-        var snapshot = file.beginForce();
-        medium.awaitForce();
-        if (medium.faults().failsForce(path)) {
-            file.failForce(snapshot, medium.chance());
+        var snapshot = file.beginFsync();
+        medium.awaitFsync();
+        if (medium.faults().failsFsync(path)) {
+            file.failFsync(snapshot, medium.chance());
             throw new IOException(path + ": Input/output error");
         }
-        file.endForces();
+        file.endFsyncs();
     }
 
     @Override
-    public void force(Lane lane, Forced forced) {
+    public void fsync(Lane lane, Fsynced fsynced) {
         checkAlive();
         if (medium.change(path, 0)) throw medium.die("force " + path);
         if (isClosed) {
-            lane.post(() -> forced.failed(new IOException(path + " is closed")));
+            lane.post(() -> fsynced.failed(new IOException(path + " is closed")));
             return;
         }
-        boolean fails = medium.faults().failsForce(path);
-        var snapshot = file.beginForce();
-        lastForceEndNanos = Math.max(lastForceEndNanos + 1, medium.forceEndNanos());
-        medium.endForceAt(lastForceEndNanos, () -> {
+        boolean fails = medium.faults().failsFsync(path);
+        var snapshot = file.beginFsync();
+        lastFsyncEndNanos = Math.max(lastFsyncEndNanos + 1, medium.fsyncEndNanos());
+        medium.endFsyncAt(lastFsyncEndNanos, () -> {
             if (fails) {
-                file.failForce(snapshot, medium.chance());
-                lane.post(() -> forced.failed(new IOException(path + ": Input/output error")));
+                file.failFsync(snapshot, medium.chance());
+                lane.post(() -> fsynced.failed(new IOException(path + ": Input/output error")));
             } else {
-                file.endForce(snapshot);
-                lane.post(forced::done);
+                file.endFsync(snapshot);
+                lane.post(fsynced::done);
             }
         });
     }

@@ -22,7 +22,7 @@ public final class SimulatedArchive implements ObjectStorage {
     private final World world;
     private final RandomGenerator chance;
     private final SortedMap<String, byte[]> objects = new TreeMap<>();
-    private long mostNanos = MILLI;
+    private long maxNanos = MILLI;
     private double trouble;
     private long downUntilNanos = Long.MIN_VALUE;
 
@@ -33,7 +33,7 @@ public final class SimulatedArchive implements ObjectStorage {
 
     /// Calls take up to so long, and this share of them fails, in one way or another.
     public void wearOut(long newMostNanos, double share) {
-        mostNanos = newMostNanos;
+        maxNanos = newMostNanos;
         trouble = share;
     }
 
@@ -114,7 +114,7 @@ public final class SimulatedArchive implements ObjectStorage {
         boolean fails = chance.nextDouble() < trouble;
         boolean isDone = !fails || chance.nextBoolean();
         boolean isLate = fails && chance.nextInt(3) == 0;
-        long takes = 1 + chance.nextLong(mostNanos);
+        long takes = 1 + chance.nextLong(maxNanos);
         world.after(takes, () -> {
             if (world.nanos() < downUntilNanos) {
                 lane.post(() -> answer.failed(new IOException("the archive is down")));

@@ -79,15 +79,15 @@ public final class SimulatedDisk implements Disk {
         boolean dies = medium.change(path + name, content.byteSize());
         if (dies && medium.chance().nextBoolean()) throw medium.die("replace " + path + name);
         var faults = medium.faults();
-        if (faults.failsWrite(path + name) || faults.failsForce(path + name))
+        if (faults.failsWrite(path + name) || faults.failsFsync(path + name))
             throw new IOException(path + name + ": Input/output error");
         var file = new FileImage();
         medium.reserve(file, 0, content.byteSize(), path + name);
-        medium.awaitForce();
+        medium.awaitFsync();
         file.write(0, content);
-        file.endForce(file.beginForce());
+        file.endFsync(file.beginFsync());
         table.put(name, file);
-        table.force(table.changes());
+        table.fsync(table.changes());
         medium.world().trace(content);
         if (dies) throw medium.die("replace " + path + name);
     }
@@ -120,24 +120,24 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public void forceNames() throws IOException {
+    public void fsyncNames() throws IOException {
         if (medium.change(path, 0)) throw medium.die("force names of " + path);
-        medium.awaitForce();
-        if (medium.faults().failsForce(path)) throw new IOException(path + ": Input/output error");
-        table.force(table.changes());
+        medium.awaitFsync();
+        if (medium.faults().failsFsync(path)) throw new IOException(path + ": Input/output error");
+        table.fsync(table.changes());
     }
 
     @Override
-    public void forceNames(Lane lane, Forced forced) {
+    public void fsyncNames(Lane lane, Fsynced fsynced) {
         if (medium.change(path, 0)) throw medium.die("force names of " + path);
-        boolean fails = medium.faults().failsForce(path);
+        boolean fails = medium.faults().failsFsync(path);
         long changes = table.changes();
-        medium.endForceAt(medium.forceEndNanos(), () -> {
+        medium.endFsyncAt(medium.fsyncEndNanos(), () -> {
             if (fails) {
-                lane.post(() -> forced.failed(new IOException(path + ": Input/output error")));
+                lane.post(() -> fsynced.failed(new IOException(path + ": Input/output error")));
             } else {
-                table.force(changes);
-                lane.post(forced::done);
+                table.fsync(changes);
+                lane.post(fsynced::done);
             }
         });
     }
@@ -196,8 +196,8 @@ public final class SimulatedDisk implements Disk {
     }
 
     /// Sets the duration of an fsync. One in fifty takes ten times as long, unless both bounds are equal.
-    public void forceTakes(long minNanos, long maxNanos) {
-        medium.force(minNanos, maxNanos);
+    public void fsyncTakes(long minNanos, long maxNanos) {
+        medium.fsync(minNanos, maxNanos);
     }
 
     /// From now on overwriting needs free space too, as on btrfs and ZFS.

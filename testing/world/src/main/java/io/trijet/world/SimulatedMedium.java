@@ -31,8 +31,8 @@ final class SimulatedMedium {
     private long calls;
     private long lostSectors;
     private long lostNames;
-    private long minForceNanos = 50 * MICRO;
-    private long maxForceNanos = 400 * MICRO;
+    private long minFsyncNanos = 50 * MICRO;
+    private long maxFsyncNanos = 400 * MICRO;
     private long readNanosPerKib;
 
     /// An fsync in progress.
@@ -125,29 +125,29 @@ final class SimulatedMedium {
         isDead = false;
     }
 
-    void force(long minNanos, long maxNanos) {
-        minForceNanos = minNanos;
-        maxForceNanos = maxNanos;
+    void fsync(long minNanos, long maxNanos) {
+        minFsyncNanos = minNanos;
+        maxFsyncNanos = maxNanos;
     }
 
     /// The completion time of an fsync that begins now, without stalls.
-    long forceEndNanos() {
-        long took = minForceNanos + latency.nextLong(Math.max(1, maxForceNanos - minForceNanos));
+    long fsyncEndNanos() {
+        long took = minFsyncNanos + latency.nextLong(Math.max(1, maxFsyncNanos - minFsyncNanos));
         // One in fifty is slow, as on real disks.
-        if (minForceNanos < maxForceNanos && latency.nextInt(50) == 0) took *= 10;
+        if (minFsyncNanos < maxFsyncNanos && latency.nextInt(50) == 0) took *= 10;
         return world.nanos() + took + faults.slowerNanos(world.nanos());
     }
 
     /// Blocks until the fsync completes.
-    void awaitForce() {
-        long end = Math.max(forceEndNanos(), faults.stalledUntilNanos());
+    void awaitFsync() {
+        long end = Math.max(fsyncEndNanos(), faults.stalledUntilNanos());
         world.spend(end - world.nanos());
     }
 
     /// Runs `end` at `dueNanos`, later while the disk stalls, never after a power cut.
-    void endForceAt(long dueNanos, Runnable end) {
+    void endFsyncAt(long dueNanos, Runnable end) {
         pending.add(new Pending(dueNanos, end));
-        world.at(dueNanos, this::endForces);
+        world.at(dueNanos, this::endFsyncs);
     }
 
     void capacity(long bytes) {
@@ -217,10 +217,10 @@ final class SimulatedMedium {
     }
 
     private void stallMoved() {
-        world.at(faults.stalledUntilNanos(), this::endForces);
+        world.at(faults.stalledUntilNanos(), this::endFsyncs);
     }
 
-    private void endForces() {
+    private void endFsyncs() {
         if (world.nanos() < faults.stalledUntilNanos()) return;
         List<Pending> ended = new ArrayList<>();
         for (Iterator<Pending> each = pending.iterator(); each.hasNext(); ) {

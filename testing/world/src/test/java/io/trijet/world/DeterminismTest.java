@@ -3,7 +3,7 @@ package io.trijet.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
@@ -69,7 +69,7 @@ final class DeterminismTest {
             var disk = environment.disk();
             var file = disk.exists("echo") ? disk.open("echo") : disk.create("echo", 0);
             file.write(file.size(), message);
-            file.force(node.lane("main"), new Forced() {
+            file.fsync(node.lane("main"), new Fsynced() {
                 @Override
                 public void done() {
                     environment

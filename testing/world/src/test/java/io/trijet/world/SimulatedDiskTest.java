@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -32,8 +32,8 @@ final class SimulatedDiskTest {
             var each = new SimulatedDisk(new World(seed));
             var file = each.create("f", 0);
             file.write(100, text("kept"));
-            file.force();
-            each.forceNames();
+            file.fsync();
+            each.fsyncNames();
             file.write(0, bytes(4 * SECTOR, 7));
             each.losePower();
             assertThat(each.exists("f")).isTrue();
@@ -48,8 +48,8 @@ final class SimulatedDiskTest {
         for (int seed = 0; seed < 100; seed++) {
             var each = new SimulatedDisk(new World(seed));
             var file = each.create("f", 4 * SECTOR);
-            file.force();
-            each.forceNames();
+            file.fsync();
+            each.fsyncNames();
             file.write(0, bytes(4 * SECTOR, 1));
             each.losePower();
             var left = each.bytes("f");
@@ -77,9 +77,9 @@ final class SimulatedDiskTest {
         int lost = 0;
         for (int seed = 0; seed < 40; seed++) {
             var each = new SimulatedDisk(new World(seed));
-            each.create("safe", 0).force();
-            each.forceNames();
-            each.create("new", 0).force();
+            each.create("safe", 0).fsync();
+            each.fsyncNames();
+            each.create("new", 0).fsync();
             each.losePower();
             assertThat(each.exists("safe")).isTrue();
             if (!each.exists("new")) lost++;
@@ -94,9 +94,10 @@ final class SimulatedDiskTest {
             var world = new World(seed);
             var each = new SimulatedDisk(world);
             var done = new AtomicBoolean();
-            each.create("before", 0).force();
-            each.forceNames(new SimulatedLane(world), Forced.then(() -> done.set(true), SimulatedDiskTest::unexpected));
-            each.create("after", 0).force();
+            each.create("before", 0).fsync();
+            each.fsyncNames(
+                    new SimulatedLane(world), Fsynced.then(() -> done.set(true), SimulatedDiskTest::unexpected));
+            each.create("after", 0).fsync();
             assertThat(done).isFalse();
             world.runFor(1_000_000_000);
             assertThat(done).isTrue();
@@ -117,7 +118,7 @@ final class SimulatedDiskTest {
         for (int seed = 0; seed < 40; seed++) {
             var each = new SimulatedDisk(new World(seed));
             each.create("old", 0);
-            each.forceNames();
+            each.fsyncNames();
             each.rename("old", "new");
             each.losePower();
             seen.add(each.names().toString());
@@ -142,12 +143,12 @@ final class SimulatedDiskTest {
     @Test
     void a_failed_force_drops_what_it_should_have_kept_and_the_next_one_does_not_bring_it_back() throws IOException {
         var file = disk.create("f", 64 * SECTOR);
-        file.force();
-        disk.forceNames();
-        disk.faults().failForces(name -> true, 1);
+        file.fsync();
+        disk.fsyncNames();
+        disk.faults().failFsyncs(name -> true, 1);
         file.write(0, bytes(64 * SECTOR, 1));
-        assertThatThrownBy(file::force).isInstanceOf(IOException.class);
-        file.force();
+        assertThatThrownBy(file::fsync).isInstanceOf(IOException.class);
+        file.fsync();
         assertThat(disk.bytes("f")).containsOnly(1);
         assertThat(disk.durableBytes("f")).contains((byte) 0);
         disk.losePower();
@@ -160,13 +161,13 @@ final class SimulatedDiskTest {
         // A disk in whose luck the kernel writes nothing back before it is asked to.
         var calm = new SimulatedDisk(world, "calm");
         var file = calm.create("f", SECTOR);
-        calm.forceNames();
-        calm.forceTakes(100_000, 900_000);
+        calm.fsyncNames();
+        calm.fsyncTakes(100_000, 900_000);
         lane.run(() -> {
             write(file, "one");
-            file.force(lane, hears("first"));
+            file.fsync(lane, hears("first"));
             write(file, "two");
-            file.force(lane, hears("second"));
+            file.fsync(lane, hears("second"));
             write(file, "six");
         });
         assertThat(world.runUntil(() -> heard.size() == 1, 10_000_000)).isTrue();
@@ -181,7 +182,7 @@ final class SimulatedDiskTest {
         var lane = new SimulatedLane(world);
         var file = disk.create("f", SECTOR);
         disk.faults().stallUntil(5_000_000_000L);
-        lane.run(() -> file.force(lane, hears("force")));
+        lane.run(() -> file.fsync(lane, hears("force")));
         world.runUntil(4_999_999_999L);
         assertThat(heard).isEmpty();
         disk.faults().clear();
@@ -191,10 +192,10 @@ final class SimulatedDiskTest {
 
     @Test
     void a_blocking_force_takes_time_of_its_lane() throws IOException {
-        disk.forceTakes(1_000_000, 1_000_001);
+        disk.fsyncTakes(1_000_000, 1_000_001);
         var file = disk.create("f", SECTOR);
         long before = world.nanos();
-        file.force();
+        file.fsync();
         assertThat(world.nanos() - before).isGreaterThanOrEqualTo(1_000_000);
     }
 
@@ -237,8 +238,8 @@ final class SimulatedDiskTest {
         assertThat(disk.bytes("f")[SECTOR]).isEqualTo((byte) 7);
         disk.faults().loseWrites(name -> true, 1);
         file.write(2 * SECTOR, bytes(1, 9));
-        file.force();
-        disk.forceNames();
+        file.fsync();
+        disk.fsyncNames();
         disk.losePower();
         assertThat(disk.bytes("f")[2 * SECTOR]).isZero();
         disk.shorten("f", SECTOR);
@@ -250,8 +251,8 @@ final class SimulatedDiskTest {
     void a_forgotten_sector_is_empty_and_a_misplaced_one_has_the_bytes_of_another() throws IOException {
         var file = disk.create("f", 2 * SECTOR + 10);
         for (int sector = 0; sector < 3; sector++) file.write((long) sector * SECTOR, bytes(10, sector + 1));
-        file.force();
-        disk.forceNames();
+        file.fsync();
+        disk.fsyncNames();
         disk.misplace("f", 3, 2 * SECTOR + 5);
         disk.forget("f", SECTOR + 5);
         for (var found : List.of(disk.bytes("f"), disk.durableBytes("f"))) {
@@ -268,8 +269,8 @@ final class SimulatedDiskTest {
         file.write(0, bytes(3 * SECTOR, 1));
         file.truncate(10);
         file.write(2 * SECTOR, bytes(1, 2));
-        file.force();
-        disk.forceNames();
+        file.fsync();
+        disk.fsyncNames();
         disk.losePower();
         assertThat(disk.bytes("f")[9]).isEqualTo((byte) 1);
         assertThat(disk.bytes("f")[10]).isZero();
@@ -295,14 +296,14 @@ final class SimulatedDiskTest {
         below.create("f", 0).write(0, bytes(SECTOR, 1));
         assertThat(disk.names()).isEmpty();
         assertThat(disk.directory("log").exists("f")).isTrue();
-        disk.faults().failForces(path -> path.startsWith("log/"), 1);
+        disk.faults().failFsyncs(path -> path.startsWith("log/"), 1);
         var file = below.open("f");
-        assertThatThrownBy(file::force).isInstanceOf(IOException.class);
+        assertThatThrownBy(file::fsync).isInstanceOf(IOException.class);
         assertThat(disk.tree()).hasSize(2);
     }
 
-    private Forced hears(String what) {
-        return new Forced() {
+    private Fsynced hears(String what) {
+        return new Fsynced() {
             @Override
             public void done() {
                 heard.add(what + " done");

@@ -28,7 +28,7 @@ public record BrokerNames(List<BrokerName> brokerNames) {
             return state.equals(COMING);
         }
 
-        public boolean refusesProducers() {
+        public boolean rejectsProducers() {
             return state.equals(CLOSED);
         }
     }

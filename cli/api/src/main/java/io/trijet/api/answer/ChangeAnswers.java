@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /// The results of changes requested from a node by POST.
 public final class ChangeAnswers {
     private ChangeAnswers() {}
@@ -17,5 +19,6 @@ public final class ChangeAnswers {
     public record ClockResult(boolean confirmed) {}
 
     /// A redriven dead letter: its topic and broker name, and whether it is safe there.
-    public record LetterCopy(String topic, String group, boolean isSafe) {}
+    public record RedriveResult(
+            String topic, @JsonProperty("group") String brokerName, boolean isSafe) {}
 }

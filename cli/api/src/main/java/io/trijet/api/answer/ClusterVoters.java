@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /// The voters: the response of `GET /v1/voters`. `wanted` are the target voters, `members` all nodes of the cluster,
@@ -11,13 +12,13 @@ public record ClusterVoters(
         List<String> members,
         int copies,
         List<Place> racks,
-        List<Group> groups,
+        @JsonProperty("groups") List<Shard> shards,
         List<String> warnings) {
     public ClusterVoters {
         wanted = List.copyOf(wanted);
         members = List.copyOf(members);
         racks = List.copyOf(racks);
-        groups = List.copyOf(groups);
+        shards = List.copyOf(shards);
         warnings = List.copyOf(warnings);
     }
 
@@ -26,8 +27,9 @@ public record ClusterVoters(
 
     /// Who is to vote for one broker name, and who does. While that changes, `next` has the new ones, and a
     /// majority of both is needed.
-    public record Group(String group, List<String> wanted, List<String> voters, List<String> next) {
-        public Group {
+    public record Shard(
+            @JsonProperty("group") String brokerName, List<String> wanted, List<String> voters, List<String> next) {
+        public Shard {
             wanted = List.copyOf(wanted);
             voters = List.copyOf(voters);
             next = List.copyOf(next);
@@ -40,6 +42,6 @@ public record ClusterVoters(
 
     /// True once the wanted nodes vote in every group, and nobody else.
     public boolean areAllSettled() {
-        return groups.stream().allMatch(Group::hasWantedVoters);
+        return shards.stream().allMatch(Shard::hasWantedVoters);
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.api.answer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trijet.api.answer.NodeRows.TopicRow;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class ConsolePages {
             String cluster,
             String node,
             List<Member> members,
-            List<BrokerName> groups,
+            @JsonProperty("groups") List<BrokerName> shards,
             List<String> warnings,
             List<StuckGroup> stuck) {}
 
@@ -45,7 +46,12 @@ public final class ConsolePages {
             Optional<Double> messagesInPerSecond,
             Optional<Double> messagesOutPerSecond) {}
 
-    public record BrokerName(String group, String mode, Optional<String> leader, long term, List<Copy> replicas) {}
+    public record BrokerName(
+            @JsonProperty("group") String brokerName,
+            String mode,
+            Optional<String> leader,
+            long term,
+            List<Copy> replicas) {}
 
     /// A broker name's replica on one member.
     public record Copy(String node, Optional<Long> end, Optional<Long> lagBytes, Optional<Boolean> inSync) {}
@@ -67,7 +73,7 @@ public final class ConsolePages {
     /// those of the last day.
     public record TopicProducer(String sender, String host, double perSecond, long messages) {}
 
-    public record TopicQueue(String group, int queue, long minOffset, long maxOffset) {}
+    public record TopicQueue(@JsonProperty("group") String brokerName, int queue, long minOffset, long maxOffset) {}
 
     public record TopicConsumer(String consumer, long lag) {}
 
@@ -109,7 +115,7 @@ public final class ConsolePages {
     /// moved in it although messages wait.
     public record ConsumedQueue(
             String topic,
-            String group,
+            @JsonProperty("group") String brokerName,
             int queue,
             long next,
             long end,
@@ -122,7 +128,7 @@ public final class ConsolePages {
             long standsMillis) {
         /// For people: `orders/broker-a/3`.
         public String label() {
-            return topic + "/" + group + "/" + queue;
+            return topic + "/" + brokerName + "/" + queue;
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.api.answer.ChangeAnswers.Promotion;
 import java.util.List;
 import java.util.Optional;
@@ -28,5 +29,6 @@ public final class LabAnswers {
             Optional<Long> rssBytes) {}
 
     /// `outcome` is the node's own account: term, and what the promotion may have cost.
-    public record LabPromotion(String leader, String group, Optional<Promotion> outcome) {}
+    public record LabPromotion(
+            String leader, @JsonProperty("group") String brokerName, Optional<Promotion> outcome) {}
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -10,14 +11,25 @@ public final class LogAnswers {
     private LogAnswers() {}
 
     /// CRC-32C of a range, in hexadecimal.
-    public record RangeChecksum(String group, long from, long to, long bytes, String checksum) {}
+    public record RangeChecksum(
+            @JsonProperty("group") String brokerName, long from, long to, long bytes, String checksum) {}
 
     /// Messages between `from` and `to` that a node without a leader has, and does not serve.
     public record UnservedRange(
-            String group, long safeEnd, long from, long to, long end, Optional<ByteBuffer> messages) {}
+            @JsonProperty("group") String brokerName,
+            long safeEnd,
+            long from,
+            long to,
+            long end,
+            Optional<ByteBuffer> messages) {}
 
     /// What a backup needs to know of a cluster.
-    public record BackupSource(String cluster, String clusterId, String node, long segmentBytes, List<String> groups) {}
+    public record BackupSource(
+            String cluster,
+            String clusterId,
+            String node,
+            long segmentBytes,
+            @JsonProperty("groups") List<String> brokerNames) {}
 
     /// The safe end of a log, as its leader has just confirmed it.
     public record LeaderEnd(long safeEnd) {}

@@ -52,7 +52,7 @@ public record MessageDelivery(
     private static long next(List<ConsolePages.ConsumedQueue> queues, MessagePage.FoundMessage message) {
         return queues.stream()
                 .filter(queue -> queue.topic().equals(message.topic())
-                        && queue.group().equals(message.group())
+                        && queue.brokerName().equals(message.brokerName())
                         && queue.queue() == message.queue())
                 .mapToLong(ConsolePages.ConsumedQueue::next)
                 .findFirst()

@@ -2,6 +2,7 @@
 package io.trijet.api.answer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ public record MessagePage(List<ListedMessage> messages, Optional<String> next) {
             String id,
             Optional<String> uniqueKey,
             String topic,
-            String group,
+            @JsonProperty("group") String brokerName,
             int queue,
             long offset,
             Optional<String> keys,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +18,8 @@ public final class NodeRows {
     public record ConsumerRow(String group, long clients, long lag) {}
 
     /// A queue of a broker name: the first offset that is kept, and the next one.
-    public record QueueRow(String group, String topic, int queue, long minOffset, long maxOffset) {}
+    public record QueueRow(
+            @JsonProperty("group") String brokerName, String topic, int queue, long minOffset, long maxOffset) {}
 
     /// A client that is connected to this node.
     public record ClientRow(

@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /// The target offsets of a consumer group reset, by queue: the response of `POST /v1/console/reset-preview`.
 public record OffsetReset(String consumer, List<QueueReset> queues) {
-    /// `group` is the broker name. The group's lag there falls by `skipped`, or grows by `repeated`.
-    public record QueueReset(String topic, String group, int queue, long from, long to, long skipped, long repeated) {}
+    /// `brokerName` is the broker name. The group's lag there falls by `skipped`, or grows by `repeated`.
+    public record QueueReset(
+            String topic,
+            @JsonProperty("group") String brokerName,
+            int queue,
+            long from,
+            long to,
+            long skipped,
+            long repeated) {}
 
     /// The answer of `POST /v1/console/reset`.
     public record ResetResult(int queues) {}

@@ -38,7 +38,8 @@ final class BackupAddresses {
                 urls.size() == 1 ? nodesOfLab(urls.getFirst()).orElse(urls) : urls;
             case ClusterAddress.ConfigFile(var path) -> find(Optional.of(path));
             case ClusterAddress.NameServers(var addresses) ->
-                throw new ConfigException("a backup uses the nodes' HTTP API, but " + addresses + " specifies name servers: use --cluster http://HOST:8071, or a configuration file");
+                throw new ConfigException("a backup uses the nodes' HTTP API, but " + addresses
+                        + " specifies name servers: use --cluster http://HOST:8071, or a configuration file");
         };
     }
 
@@ -52,8 +53,8 @@ final class BackupAddresses {
                     .toList();
         var nameServers = variable("NAMESRV_ADDR");
         if (nameServers.isPresent() && localNodes.stream().noneMatch(node -> isAmong(node, nameServers.get())))
-            throw new ConfigException(
-                    "NAMESRV_ADDR is " + nameServers.get() + ", which no node on this machine serves:" + " specify the nodes to back up with --url http://HOST:8071, or with -c");
+            throw new ConfigException("NAMESRV_ADDR is " + nameServers.get() + ", which no node on this machine serves:"
+                    + " specify the nodes to back up with --url http://HOST:8071, or with -c");
         return localNodes;
     }
 

@@ -33,8 +33,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Backs up a running cluster to a directory: messages, topics, consumer groups and offsets.",
-            "If the directory has an earlier or interrupted backup of the cluster," + " only what is missing is copied. 'trijet restore' creates a new cluster from a backup.",
-            "Exit code 0: the backup is complete. 75: it is incomplete;" + " run the same command to resume. The previous backup remains valid."
+            "If the directory has an earlier or interrupted backup of the cluster,"
+                    + " only what is missing is copied. 'trijet restore' creates a new cluster from a backup.",
+            "Exit code 0: the backup is complete. 75: it is incomplete;"
+                    + " run the same command to resume. The previous backup remains valid."
         })
 public final class BackupCommand implements Callable<Integer> {
     private static final int DONE = 0;
@@ -61,14 +63,15 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--url",
             paramLabel = "URL",
             split = ",",
-            description = "HTTP URLs of the nodes; if one is unreachable the others are used (default:" + " from -c or TRIJET_URL, or http://127.0.0.1:8071 to 8073)")
+            description = "HTTP URLs of the nodes; if one is unreachable the others are used (default:"
+                    + " from -c or TRIJET_URL, or http://127.0.0.1:8071 to 8073)")
     private List<String> urls = List.of();
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description =
-                    "Configuration of this machine's node, for the nodes' addresses and" + " whether they use https (default: /etc/trijet/trijet.conf, if it exists).")
+            description = "Configuration of this machine's node, for the nodes' addresses and"
+                    + " whether they use https (default: /etc/trijet/trijet.conf, if it exists).")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -87,8 +90,8 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--without-leader",
-            description =
-                    "Back up what the nodes have even if a broker name has no leader." + " The backup may then lack acknowledged messages.")
+            description = "Back up what the nodes have even if a broker name has no leader."
+                    + " The backup may then lack acknowledged messages.")
     private boolean isLeaderless;
 
     @Override
@@ -98,8 +101,8 @@ public final class BackupCommand implements Callable<Integer> {
         var nodes = urls(new BackupAddresses(access, OWN_NODES)).stream()
                 .map(url -> new NodeHttp(url, ANSWER, access))
                 .toList();
-        var patience =
-                new FailoverSource.Patience(longestWait, new SystemClock(), BackupCommand::pause, BackupCommand::tell);
+        var patience = new FailoverSource.Patience(
+                longestWait, new SystemClock(), BackupCommand::pause, BackupCommand::report);
         var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
         try (var thread = LogThreads.start()) {
             // No directory is created for a cluster that does not answer.
@@ -107,13 +110,14 @@ public final class BackupCommand implements Callable<Integer> {
             try (var disk = FileDisk.at(directory)) {
                 var bar = new ProgressLine(System.err);
                 var manifest = new BackupRun(source, disk, thread, bar).run(Instant.now());
-                System.out.println("backup of cluster " + manifest.cluster() + " is complete: " + directory + ", " + manifest.shards().size() + " broker names, " + bar.copied() + " new");
+                System.out.println("backup of cluster " + manifest.cluster() + " is complete: " + directory + ", "
+                        + manifest.shards().size() + " broker names, " + bar.copied() + " new");
                 return DONE;
             }
         } catch (BackupRejectedException e) {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            tell(String.valueOf(e.getMessage()));
+            report(String.valueOf(e.getMessage()));
             System.err.println("trijet: the backup is incomplete; run the same command to resume it");
             return TRY_AGAIN;
         } finally {
@@ -150,7 +154,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private static void tell(String text) {
+    private static void report(String text) {
         text.lines().forEach(line -> System.err.println("trijet: " + line));
     }
 }

@@ -11,8 +11,8 @@ import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.backup.SourceNode;
 import io.trijet.offline.nodes.NodeHttp;
 import io.trijet.storage.LogPoint;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.net.URLEncoder;
@@ -40,7 +40,7 @@ final class HttpNode implements SourceNode {
     @Override
     public Cluster cluster() throws IOException {
         var source = node.get("/v1/backup").read(BackupSource.class);
-        return new Cluster(source.cluster(), source.clusterId(), source.segmentBytes(), source.groups());
+        return new Cluster(source.cluster(), source.clusterId(), source.segmentBytes(), source.brokerNames());
     }
 
     @Override
@@ -67,19 +67,19 @@ final class HttpNode implements SourceNode {
     }
 
     @Override
-    public KeptAnswer kept(String shard, KeptAsk ask) throws IOException {
+    public KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException {
         var point = ask.point();
         var answer = node.get(
                 "/v1/backup/kept?group=" + encoded(shard) + "&after=" + point.end() + "&record=" + point.record()
                         + "&checksum=" + point.crc() + "&until=" + ask.until() + "&file=" + ask.file() + "&offset="
                         + ask.offset());
         // Version 0.1.0 keeps nothing.
-        if (answer.status() == NOT_FOUND) return new KeptAnswer.Whole(ask.until());
-        if (answer.status() == GONE) return new KeptAnswer.Unknown();
+        if (answer.status() == NOT_FOUND) return new KeptFetchResponse.Whole(ask.until());
+        if (answer.status() == GONE) return new KeptFetchResponse.Unknown();
         var body = answer.served().body();
-        if (body.length == 0) return new KeptAnswer.Whole(ask.until());
+        if (body.length == 0) return new KeptFetchResponse.Whole(ask.until());
         var head = ByteBuffer.wrap(body);
-        return new KeptAnswer.Piece(
+        return new KeptFetchResponse.Piece(
                 head.getLong(),
                 head.getLong(),
                 head.getLong(),

@@ -20,11 +20,14 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Issues a certificate for a node or a client.",
-            "A node's certificate lists the host names and addresses at which clients reach it." + " The first call also creates a certificate authority (CA). Its key stays" + " in the directory, which should not be on any server. Its certificate," + " ca.pem, is what clients trust, as do nodes that verify clients (tls-trust).",
+            "A node's certificate lists the host names and addresses at which clients reach it."
+                    + " The first call also creates a certificate authority (CA). Its key stays"
+                    + " in the directory, which should not be on any server. Its certificate,"
+                    + " ca.pem, is what clients trust, as do nodes that verify clients (tls-trust).",
             "If your organization has its own CA, get the certificates from there instead."
         })
 final class CertCreateCommand implements Callable<Integer> {
-    private static final int MOST_DAYS = 3_650;
+    private static final int MAX_DAYS = 3_650;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -52,21 +55,22 @@ final class CertCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!name.matches("[A-Za-z0-9_.-]{1,64}") || name.equals("ca"))
-            throw refused("NAME must be 1 to 64 letters, digits, dots, dashes or underscores, and not 'ca'");
-        if (days < 1 || days > MOST_DAYS) throw refused("--days is 1 to " + MOST_DAYS);
+            throw rejected("NAME must be 1 to 64 letters, digits, dots, dashes or underscores, and not 'ca'");
+        if (days < 1 || days > MAX_DAYS) throw rejected("--days is 1 to " + MAX_DAYS);
         for (var host : hosts)
             if (!host.matches("[A-Za-z0-9.:*-]+"))
-                throw refused("--host '" + host + "' is not a valid host name or address");
+                throw rejected("--host '" + host + "' is not a valid host name or address");
         var issued = Issuer.in(directory).issue(name, hosts, days);
         System.out.println("certificate  " + issued.certificate());
         System.out.println("private key  " + issued.key() + " (keep it secret)");
-        System.out.println("issuer       " + directory.resolve(Issuer.CERTIFICATE) + " (for peers that verify the certificate)");
+        System.out.println(
+                "issuer       " + directory.resolve(Issuer.CERTIFICATE) + " (for peers that verify the certificate)");
         if (!hosts.isEmpty())
             System.out.println("In the node's configuration, set tls-certificate and tls-key to the first two files.");
         return 0;
     }
 
-    private ParameterException refused(String why) {
+    private ParameterException rejected(String why) {
         return new ParameterException(spec.commandLine(), why);
     }
 }

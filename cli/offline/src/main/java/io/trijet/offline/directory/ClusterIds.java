@@ -60,13 +60,15 @@ final class ClusterIds {
             } catch (ConnectException _) {
                 // It is not running, or not reached from here.
             } catch (IOException e) {
-                tellHidden(e);
+                reportHidden(e);
             }
         }
         return Optional.empty();
     }
 
-    private static void tellHidden(IOException why) {
-        System.err.println("trijet: cannot get the id of the running cluster: " + why.getMessage() + ". If this node is rejected when it starts, format it again with" + " --cluster-id and the clusterId from '/v1/node' of a running node");
+    private static void reportHidden(IOException why) {
+        System.err.println("trijet: cannot get the id of the running cluster: " + why.getMessage()
+                + ". If this node is rejected when it starts, format it again with"
+                + " --cluster-id and the clusterId from '/v1/node' of a running node");
     }
 }

@@ -29,8 +29,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "format",
         header = "Prepare the data directory of a new node",
-        description =
-                "Formats the data directory of a new node. For a cluster on several machines," + " run it on each with the same members, then start all nodes;" + " they form the cluster. Use the same procedure to replace a lost disk.",
+        description = "Formats the data directory of a new node. For a cluster on several machines,"
+                + " run it on each with the same members, then start all nodes;"
+                + " they form the cluster. Use the same procedure to replace a lost disk.",
         mixinStandardHelpOptions = true)
 public final class FormatCommand implements Callable<Integer> {
     private static final int CLUSTER_ID_BYTES = 8;

@@ -59,7 +59,9 @@ final class NewDirectories {
                     + " of cluster id " + entry.getKey().node().clusterId());
         }
         if (!isWhole)
-            System.out.println("Do this on every node of " + configs.getFirst().memberAddresses().members().keySet() + " and start them: they form the cluster once all are running, or join it if it exists.");
+            System.out.println("Do this on every node of "
+                    + configs.getFirst().memberAddresses().members().keySet()
+                    + " and start them: they form the cluster once all are running, or join it if it exists.");
     }
 
     /// The data directories, none of which was ever used. Nothing is changed if one of them was.
@@ -75,7 +77,11 @@ final class NewDirectories {
                         + " nothing was changed");
             var found = DataDirectory.identity(disk);
             if (found.isPresent() && !ClusterForming.isPending(disk)) {
-                throw new ConfigException("data directory " + disk.path() + " is already formatted, as node " + found.get().node() + " of cluster id " + found.get().clusterId() + ": nothing was changed. To replace it, move it aside and keep it until the new one is in sync");
+                throw new ConfigException(
+                        "data directory " + disk.path() + " is already formatted, as node "
+                                + found.get().node() + " of cluster id "
+                                + found.get().clusterId()
+                                + ": nothing was changed. To replace it, move it aside and keep it until the new one is in sync");
             }
             disks.put(config, disk);
         }

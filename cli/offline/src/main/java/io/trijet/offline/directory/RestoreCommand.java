@@ -27,8 +27,10 @@ import picocli.CommandLine.Parameters;
         header = "Prepare the data directory of a new node from a backup",
         mixinStandardHelpOptions = true,
         description = {
-            "Creates a node of a new cluster from a backup." + " Use it instead of 'trijet format', with an empty data directory.",
-            "Run it on each machine, with the same members and the" + " same backup or a copy of it, then start all nodes."
+            "Creates a node of a new cluster from a backup."
+                    + " Use it instead of 'trijet format', with an empty data directory.",
+            "Run it on each machine, with the same members and the"
+                    + " same backup or a copy of it, then start all nodes."
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "A directory created by 'trijet backup'.")
@@ -58,11 +60,15 @@ public final class RestoreCommand implements Callable<Integer> {
     private ServerConfig config(Path file, StoredBackup backup) throws ConfigException {
         var values = Configuration.load(file, System.getenv(), flags);
         if (!values.get(Keys.CLUSTER_ID).isEmpty())
-            throw new ConfigException("a restored cluster gets a new id: remove " + Keys.CLUSTER_ID.name() + " (" + values.source(Keys.CLUSTER_ID) + ")");
+            throw new ConfigException("a restored cluster gets a new id: remove " + Keys.CLUSTER_ID.name() + " ("
+                    + values.source(Keys.CLUSTER_ID) + ")");
         var config = ServerConfig.of(values, ClusterIds.derived(values, backup.fingerprint()));
         var running = ClusterIds.running(config, System.getenv());
         if (running.isPresent() && !running.get().equals(config.node().clusterId()))
-            throw new ConfigException("nodes of cluster id " + running.get() + " are running at these addresses. To replace a lost disk in that cluster," + " use 'trijet format'. To revert to the backup," + " which lacks everything newer, stop all nodes and keep their data directories");
+            throw new ConfigException("nodes of cluster id " + running.get()
+                    + " are running at these addresses. To replace a lost disk in that cluster,"
+                    + " use 'trijet format'. To revert to the backup,"
+                    + " which lacks everything newer, stop all nodes and keep their data directories");
         return config;
     }
 }

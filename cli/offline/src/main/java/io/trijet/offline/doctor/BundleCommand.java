@@ -28,8 +28,10 @@ import picocli.CommandLine.Parameters;
         header = "Collect diagnostics for a bug report into one file",
         mixinStandardHelpOptions = true,
         description = {
-            "Collects diagnostics for a bug report into one file: settings," + " the findings of doctor, status and metrics of the nodes, and logs.",
-            "The file contains no messages, secrets or tokens, but it does contain" + " names of topics, groups, hosts and clients: review it before you send it."
+            "Collects diagnostics for a bug report into one file: settings,"
+                    + " the findings of doctor, status and metrics of the nodes, and logs.",
+            "The file contains no messages, secrets or tokens, but it does contain"
+                    + " names of topics, groups, hosts and clients: review it before you send it."
         })
 public final class BundleCommand implements Callable<Integer> {
     private static final List<String> PAGES = List.of(
@@ -49,7 +51,8 @@ public final class BundleCommand implements Callable<Integer> {
     @Option(
             names = "--log",
             paramLabel = "FILE",
-            description = "A file with the node's log; repeat it for several files." + " For a systemd service: journalctl -u trijet > trijet.log")
+            description = "A file with the node's log; repeat it for several files."
+                    + " For a systemd service: journalctl -u trijet > trijet.log")
     private List<Path> logs = new ArrayList<>();
 
     @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key.")
@@ -69,8 +72,7 @@ public final class BundleCommand implements Callable<Integer> {
             Files.delete(target);
             throw e;
         }
-        System.out.println(
-                "wrote " + target + ", " + Files.size(target) / 1024 + " KiB: review it before you send it");
+        System.out.println("wrote " + target + ", " + Files.size(target) / 1024 + " KiB: review it before you send it");
         return 0;
     }
 
@@ -80,7 +82,7 @@ public final class BundleCommand implements Callable<Integer> {
             bundle.add(
                     "doctor.txt",
                     Examination.run(file, flags).stream()
-                            .map(Finding::toText)
+                            .map(CheckResult::toText)
                             .collect(Collectors.joining("\n", "", "\n")));
             bundle.addSystem();
             bundle.addLogs(logs);

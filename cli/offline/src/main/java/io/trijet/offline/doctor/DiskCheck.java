@@ -23,18 +23,20 @@ final class DiskCheck {
 
     private DiskCheck() {}
 
-    static List<Finding> run(Path data) {
+    static List<CheckResult> run(Path data) {
         var place = data.toAbsolutePath().normalize();
         while (!Files.isDirectory(place) && place.getParent() != null) place = place.getParent();
         try {
             return List.of(latency(place), room(place));
         } catch (IOException e) {
-            return List.of(Finding.problem(
-                    SUBJECT, place + " cannot be written: " + e, "make the user that runs the node the owner of the directory"));
+            return List.of(CheckResult.problem(
+                    SUBJECT,
+                    place + " cannot be written: " + e,
+                    "make the user that runs the node the owner of the directory"));
         }
     }
 
-    private static Finding latency(Path place) throws IOException {
+    private static CheckResult latency(Path place) throws IOException {
         var nanos = new long[WRITES];
         var file = Files.createTempFile(place, "doctor", ".tmp");
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -55,19 +57,19 @@ final class DiskCheck {
                 median / 1e6,
                 WRITES,
                 nanos[WRITES - 1] / 1e6);
-        if (median < SLOW.toNanos()) return Finding.ok(SUBJECT, found);
-        return Finding.warning(
+        if (median < SLOW.toNanos()) return CheckResult.ok(SUBJECT, found);
+        return CheckResult.warning(
                 SUBJECT,
                 found,
                 "every acknowledgement waits for this: use a faster disk, or a dedicated one for the data");
     }
 
-    private static Finding room(Path place) throws IOException {
+    private static CheckResult room(Path place) throws IOException {
         var store = Files.getFileStore(place);
         double used = 1 - (double) store.getUsableSpace() / Math.max(1, store.getTotalSpace());
         var found = String.format(Locale.ROOT, "%.0f %% full, %d MiB free", used * 100, store.getUsableSpace() >> 20);
-        if (used < FULL) return Finding.ok(SUBJECT, found);
-        return Finding.warning(
+        if (used < FULL) return CheckResult.ok(SUBJECT, found);
+        return CheckResult.warning(
                 SUBJECT,
                 found,
                 "at 85 % the oldest messages may be deleted, and at 95 % sends are rejected: free disk space");

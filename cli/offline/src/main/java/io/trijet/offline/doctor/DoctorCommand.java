@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.offline.doctor;
 
-import io.trijet.offline.doctor.Finding.Verdict;
+import io.trijet.offline.doctor.CheckResult.Verdict;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,8 +15,10 @@ import picocli.CommandLine.Option;
         header = "Check that this machine is ready to run its node",
         mixinStandardHelpOptions = true,
         description = {
-            "Checks that this machine is ready to run its node: settings," + " disk, open files, ports, the other members, and clocks.",
-            "Changes nothing, and works while the node is running." + " Exit code 0: no problems, 1: at least one problem."
+            "Checks that this machine is ready to run its node: settings,"
+                    + " disk, open files, ports, the other members, and clocks.",
+            "Changes nothing, and works while the node is running."
+                    + " Exit code 0: no problems, 1: at least one problem."
         })
 public final class DoctorCommand implements Callable<Integer> {
     @Option(

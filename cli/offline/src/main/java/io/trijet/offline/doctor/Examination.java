@@ -22,17 +22,17 @@ final class Examination {
 
     private Examination() {}
 
-    static List<Finding> run(Path file, Map<String, String> flags) {
+    static List<CheckResult> run(Path file, Map<String, String> flags) {
         try {
             var values = Configuration.load(file, System.getenv(), flags);
             var config = ServerConfig.of(values, "any");
-            var findings = new ArrayList<Finding>();
-            findings.add(Finding.ok(
+            var findings = new ArrayList<CheckResult>();
+            findings.add(CheckResult.ok(
                     "settings",
                     "node " + config.node().self() + " of cluster "
                             + config.node().cluster() + ", mode "
                             + config.node().mode()));
-            values.notes().forEach(note -> findings.add(Finding.warning("settings", note, "correct " + file)));
+            values.notes().forEach(note -> findings.add(CheckResult.warning("settings", note, "correct " + file)));
             findings.addAll(DiskCheck.run(config.data()));
             findings.add(files(values));
             boolean isRunning = isRunning(config);
@@ -41,7 +41,7 @@ final class Examination {
             findings.addAll(RetentionCheck.run(config, isRunning));
             return findings;
         } catch (ConfigException e) {
-            return List.of(Finding.problem("settings", String.valueOf(e.getMessage()), "correct " + file));
+            return List.of(CheckResult.problem("settings", String.valueOf(e.getMessage()), "correct " + file));
         }
     }
 
@@ -55,12 +55,12 @@ final class Examination {
         }
     }
 
-    private static Finding files(Configuration values) {
+    private static CheckResult files(Configuration values) {
         long allowed = OpenFiles.allowed();
         long wanted = OWN_FILES + (long) values.get(Keys.MAX_CONNECTIONS);
         var found = "this shell may open " + allowed + " files";
-        if (allowed >= wanted) return Finding.ok("files", found);
-        return Finding.warning(
+        if (allowed >= wanted) return CheckResult.ok("files", found);
+        return CheckResult.warning(
                 "files",
                 found + ", max-connections needs " + wanted,
                 "run 'ulimit -n 65536' before starting the node; the package's service file already sets it");

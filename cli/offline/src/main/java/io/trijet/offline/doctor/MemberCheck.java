@@ -36,8 +36,8 @@ final class MemberCheck {
 
     private MemberCheck() {}
 
-    static List<Finding> run(ServerConfig config) {
-        var findings = new ArrayList<Finding>();
+    static List<CheckResult> run(ServerConfig config) {
+        var findings = new ArrayList<CheckResult>();
         for (var member : members(config, findings).entrySet()) {
             if (member.getKey().equals(config.node().self())) continue;
             var reached = reach(member.getKey().name(), member.getValue());
@@ -50,7 +50,7 @@ final class MemberCheck {
     }
 
     /// Once its nodes have changed the cluster's own list counts, as for the node. So does a configured address.
-    private static Map<NodeId, Address> members(ServerConfig config, List<Finding> findings) {
+    private static Map<NodeId, Address> members(ServerConfig config, List<CheckResult> findings) {
         var configured = config.memberAddresses().members();
         if (!Files.exists(config.data().resolve(StoredNodes.FILE))) return configured;
         try (var disk = FileDisk.readOnly(config.data())) {
@@ -62,7 +62,7 @@ final class MemberCheck {
             // `DiskCheck` reports a directory that this user cannot read.
             return configured;
         } catch (IOException e) {
-            findings.add(Finding.problem(
+            findings.add(CheckResult.problem(
                     "member",
                     "the node cannot start: " + e.getMessage(),
                     "copy the file " + StoredNodes.FILE + " from the data directory of another node"));
@@ -70,19 +70,19 @@ final class MemberCheck {
         }
     }
 
-    private static Finding reach(String name, Address address) {
+    private static CheckResult reach(String name, Address address) {
         var what = name + " at " + address;
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()), (int)
                     PATIENCE.toMillis());
-            return Finding.ok("member", what + " is reachable");
+            return CheckResult.ok("member", what + " is reachable");
         } catch (UnknownHostException _) {
-            return Finding.problem("member", what + ": unknown host", "correct the key members, or the hosts file");
+            return CheckResult.problem("member", what + ": unknown host", "correct the key members, or the hosts file");
         } catch (SocketTimeoutException _) {
-            return Finding.problem(
+            return CheckResult.problem(
                     "member", what + " is not responding", "open the port in the firewall between the nodes");
         } catch (IOException e) {
-            return Finding.warning("member", what + ": " + e.getMessage(), "start the node there");
+            return CheckResult.warning("member", what + ": " + e.getMessage(), "start the node there");
         }
     }
 
@@ -95,17 +95,18 @@ final class MemberCheck {
     }
 
     /// `date` is the other node's time. Empty if its HTTP API is unreachable from here.
-    private static Optional<Finding> clock(String name, Optional<String> date) {
+    private static Optional<CheckResult> clock(String name, Optional<String> date) {
         if (date.isEmpty()) return Optional.empty();
         try {
             var there = ZonedDateTime.parse(date.get(), DateTimeFormatter.RFC_1123_DATE_TIME)
                     .toInstant();
             var skew = Duration.between(Instant.now(), there).abs();
-            if (skew.compareTo(SKEW) < 0) return Optional.of(Finding.ok("clock", "agrees with that of " + name));
-            return Optional.of(Finding.warning(
+            if (skew.compareTo(SKEW) < 0) return Optional.of(CheckResult.ok("clock", "agrees with that of " + name));
+            return Optional.of(CheckResult.warning(
                     "clock",
                     "differs from that of " + name + " by " + skew.toSeconds() + " s",
-                    "run a time service (chrony, systemd-timesyncd) on each machine:" + " message timestamps come from these clocks"));
+                    "run a time service (chrony, systemd-timesyncd) on each machine:"
+                            + " message timestamps come from these clocks"));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

@@ -17,8 +17,8 @@ final class PortCheck {
     private PortCheck() {}
 
     /// `isRunning`: the node runs, so the ports are its own.
-    static List<Finding> run(ServerConfig config, boolean isRunning) {
-        var findings = new ArrayList<Finding>();
+    static List<CheckResult> run(ServerConfig config, boolean isRunning) {
+        var findings = new ArrayList<CheckResult>();
         addresses(config).forEach((name, address) -> findings.add(check(name, address, isRunning)));
         return findings;
     }
@@ -38,14 +38,14 @@ final class PortCheck {
         return addresses;
     }
 
-    private static Finding check(String name, Address address, boolean isRunning) {
-        if (isRunning) return Finding.ok("port", address + " for " + name + ": the node is running");
+    private static CheckResult check(String name, Address address, boolean isRunning) {
+        if (isRunning) return CheckResult.ok("port", address + " for " + name + ": the node is running");
         try (var socket = new ServerSocket()) {
             var host = InetAddress.getByName(address.host());
             socket.bind(new InetSocketAddress(host, address.port()));
-            return Finding.ok("port", address + " for " + name + " is free");
+            return CheckResult.ok("port", address + " for " + name + " is free");
         } catch (IOException e) {
-            return Finding.problem(
+            return CheckResult.problem(
                     "port",
                     address + " for " + name + ": " + e.getMessage(),
                     "'ss -ltnp' shows which program uses a port; 'ip address' lists this machine's addresses");

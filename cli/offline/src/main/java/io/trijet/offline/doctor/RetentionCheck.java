@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.offline.doctor;
 
-import io.trijet.api.answer.NodeAccount;
 import io.trijet.api.answer.NodeSettings;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.config.ServerConfig;
 import io.trijet.offline.nodes.NodeHttp;
 import io.trijet.offline.nodes.NodeUrl;
@@ -29,8 +29,8 @@ final class RetentionCheck {
 
     private RetentionCheck() {}
 
-    static List<Finding> run(ServerConfig config, boolean isRunning) {
-        var findings = new ArrayList<Finding>();
+    static List<CheckResult> run(ServerConfig config, boolean isRunning) {
+        var findings = new ArrayList<CheckResult>();
         var self = config.node().self().name();
         NodeUrl.ofMembers(config).forEach((node, url) -> {
             if (!node.equals(self))
@@ -40,25 +40,26 @@ final class RetentionCheck {
                         NodeSettings.class,
                         other -> compare(config.node().live(), other)));
             else if (isRunning)
-                findings.addAll(ask(url, "/v1/replication", NodeAccount.class, RetentionCheck::reported));
+                findings.addAll(ask(url, "/v1/replication", ReplicationReport.class, RetentionCheck::reported));
         });
         return findings;
     }
 
-    private static List<Finding> reported(NodeAccount account) {
+    private static List<CheckResult> reported(ReplicationReport account) {
         return account.warnings().stream()
                 .filter(warning -> warning.startsWith(RetentionAgreement.NODES_DIFFER))
-                .map(warning -> Finding.warning(SUBJECT, warning, "'trijet config show --node NODE' shows its values"))
+                .map(warning ->
+                        CheckResult.warning(SUBJECT, warning, "'trijet config show --node NODE' shows its values"))
                 .toList();
     }
 
     /// A value that was set while the cluster runs says nothing about the other node's file.
-    static List<Finding> compare(LiveSettings own, NodeSettings other) {
-        var findings = new ArrayList<Finding>();
+    static List<CheckResult> compare(LiveSettings own, NodeSettings other) {
+        var findings = new ArrayList<CheckResult>();
         for (var theirs : other.settings()) {
             if (List.of(NodeSettings.CLUSTER, NodeSettings.NODE).contains(theirs.source())) continue;
             differing(own, theirs)
-                    .ifPresent(value -> findings.add(Finding.warning(
+                    .ifPresent(value -> findings.add(CheckResult.warning(
                             SUBJECT,
                             theirs.key() + " is " + orNone(value) + " in this file and " + orNone(theirs.value())
                                     + " on " + other.node(),
@@ -86,11 +87,11 @@ final class RetentionCheck {
     }
 
     /// Nothing if the node does not answer, which `MemberCheck` reports.
-    static <T> List<Finding> ask(String url, String path, Class<T> type, Function<T, List<Finding>> judge) {
+    static <T> List<CheckResult> ask(String url, String path, Class<T> type, Function<T, List<CheckResult>> judge) {
         try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
             var answer = node.get(path);
             if (!DENIALS.contains(answer.status())) return judge.apply(answer.read(type));
-            return List.of(Finding.warning(
+            return List.of(CheckResult.warning(
                     SUBJECT,
                     "not compared: " + url + " does not show its settings to this caller",
                     "set TRIJET_CREDENTIALS, or check the warnings of 'trijet status'"));

@@ -48,7 +48,11 @@ public final class LogCommand {
 
     /// The option that selects it.
     static final class Format {
-        @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "table", description = "Output format: table or json.")
+        @Option(
+                names = "-o",
+                paramLabel = "FORMAT",
+                defaultValue = "table",
+                description = "Output format: table or json.")
         private Output output = Output.table;
     }
 
@@ -117,7 +121,8 @@ public final class LogCommand {
             name = "messages",
             description = {
                 "Prints every message as a line of JSON, oldest first.",
-                "'trijet send --file' can resend these lines," + " to recover messages that the cluster has lost but this node still has."
+                "'trijet send --file' can resend these lines,"
+                        + " to recover messages that the cluster has lost but this node still has."
             },
             mixinStandardHelpOptions = true)
     int messages(
@@ -128,7 +133,9 @@ public final class LogCommand {
                             defaultValue = "0",
                             description = "Skips messages before this position.")
                     long from,
-            @Option(names = "--diverged", description = "Prints the messages of the truncated log tails in diverged/ instead.")
+            @Option(
+                            names = "--diverged",
+                            description = "Prints the messages of the truncated log tails in diverged/ instead.")
                     boolean isDiverged)
             throws ConfigException, IOException {
         var place = which.place();
@@ -139,20 +146,21 @@ public final class LogCommand {
             export.printDiverged(place.shard());
             for (int number = 0; number < shards.size(); number++)
                 if (number != which.shard && hasDiverged(place, number))
-                    System.err.println(
-                            "trijet: " + shards.get(number) + " also has truncated tails: use --broker-number " + number);
+                    System.err.println("trijet: " + shards.get(number)
+                            + " also has truncated tails: use --broker-number " + number);
             return Exit.DONE;
         }
         var report = export.print(place.shard(), place.identity().segmentBytes());
         report.damage()
-                .ifPresent(fault -> System.err.println("trijet: stopped at position " + fault.position() + ", where the log is corrupt in file " + fault.file() + ": " + fault.why()));
+                .ifPresent(fault -> System.err.println("trijet: stopped at position " + fault.position()
+                        + ", where the log is corrupt in file " + fault.file() + ": " + fault.why()));
         return report.isSound() ? Exit.DONE : Exit.NO;
     }
 
     @Command(
             name = "verify",
-            description =
-                    "Checks every record and every file of kept messages; exit code 1 if" + " such a file, or a record below the durable position, is corrupt.",
+            description = "Checks every record and every file of kept messages; exit code 1 if"
+                    + " such a file, or a record below the durable position, is corrupt.",
             mixinStandardHelpOptions = true)
     int verify(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
@@ -243,7 +251,9 @@ public final class LogCommand {
         }
         if (format.output == Output.json) System.out.println(JSON.writeValueAsString(rows));
         else
-            System.out.println(Table.of(rows) + rows.size() + " tails, " + bytes + " bytes; a node keeps them up to the limits diverged-count" + " and diverged-bytes, and deletes the oldest first");
+            System.out.println(Table.of(rows) + rows.size() + " tails, " + bytes
+                    + " bytes; a node keeps them up to the limits diverged-count"
+                    + " and diverged-bytes, and deletes the oldest first");
         return Exit.DONE;
     }
 
@@ -258,7 +268,8 @@ public final class LogCommand {
             var report = LogInspection.verify(place.shard(), place.identity().segmentBytes());
             if (!report.isSound()) return conclude(report, true);
             discardIndexes(place.shard(), report.start().position());
-            System.out.println("discarded the indexes of " + counts(report) + " from position " + report.start().position() + " on; the next start rebuilds them");
+            System.out.println("discarded the indexes of " + counts(report) + " from position "
+                    + report.start().position() + " on; the next start rebuilds them");
         }
         return Exit.DONE;
     }
@@ -274,8 +285,11 @@ public final class LogCommand {
     @Command(
             name = "accept",
             description = {
-                "Allows a node whose data directory was restored from" + " an older copy to vote again after its next start.",
-                "Use it for a cluster that was restored as a whole from copies taken at" + " different times, or whose other members are permanently lost." + " Otherwise start the other members: the node fetches the missing messages from them."
+                "Allows a node whose data directory was restored from"
+                        + " an older copy to vote again after its next start.",
+                "Use it for a cluster that was restored as a whole from copies taken at"
+                        + " different times, or whose other members are permanently lost."
+                        + " Otherwise start the other members: the node fetches the missing messages from them."
             },
             mixinStandardHelpOptions = true)
     int accept(
@@ -293,7 +307,7 @@ public final class LogCommand {
             System.err.println(
                     "trijet: messages that were acknowledged after this copy was taken may be lost: confirm with"
                             + " --accept-data-loss");
-            return Exit.REFUSED;
+            return Exit.REJECTED;
         }
         try (var root = place.root()) {
             DataDirectory.take(root, place.identity(), "trijet log accept");
@@ -305,7 +319,8 @@ public final class LogCommand {
             System.out.println(
                     accepted == 0
                             ? "nothing to accept: this node has not run in a version that detects older copies"
-                            : "node " + place.identity().node() + " will vote again after its next start, in " + accepted + " of " + shards + " broker names");
+                            : "node " + place.identity().node() + " will vote again after its next start, in "
+                                    + accepted + " of " + shards + " broker names");
         }
         return Exit.DONE;
     }

@@ -48,8 +48,8 @@ record MessageExport(String brokerName, long from, PrintStream to) {
         }
         if (!unread.isEmpty())
             throw new IOException(
-                    String.join("; ", unread)
-                            + ". All other messages were printed. If a crash interrupted the" + " writing of a file, the next file for that position has its messages");
+                    String.join("; ", unread) + ". All other messages were printed. If a crash interrupted the"
+                            + " writing of a file, the next file for that position has its messages");
     }
 
     /// `position` is that of the record that holds the messages, where a log can be cut.

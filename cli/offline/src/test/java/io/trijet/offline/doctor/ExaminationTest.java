@@ -8,7 +8,7 @@ import io.trijet.api.answer.NodeSettings;
 import io.trijet.broker.forming.StoredNodes;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
-import io.trijet.offline.doctor.Finding.Verdict;
+import io.trijet.offline.doctor.CheckResult.Verdict;
 import io.trijet.runtime.FreePort;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
@@ -50,10 +50,10 @@ class ExaminationTest {
                         FreePort.next(), other, directory.resolve("data"), clients, FreePort.next()));
     }
 
-    private static List<String> of(List<Finding> findings, Verdict verdict) {
+    private static List<String> of(List<CheckResult> findings, Verdict verdict) {
         return findings.stream()
                 .filter(finding -> finding.verdict() == verdict)
-                .map(Finding::toText)
+                .map(CheckResult::toText)
                 .toList();
     }
 
@@ -97,7 +97,7 @@ class ExaminationTest {
         var findings =
                 RetentionCheck.compare(ServerConfig.of(values, "any").node().live(), other);
 
-        assertThat(findings.stream().map(Finding::found))
+        assertThat(findings.stream().map(CheckResult::found))
                 .containsExactly(
                         "retention is 3d in this file and 30d on n1",
                         "archive is not set in this file and s3://audits on n1");
@@ -137,7 +137,7 @@ class ExaminationTest {
                     Files.createDirectory(directory.resolve("data")).resolve(StoredNodes.FILE),
                     "2 voter,127.0.0.1:1,n0 left,127.0.0.1:2,n1 voter,127.0.0.1:" + added.getLocalPort() + ",n2\n");
             var findings = Examination.run(settings(FreePort.next(), FreePort.next()), Map.of());
-            assertThat(findings.stream().map(Finding::toText))
+            assertThat(findings.stream().map(CheckResult::toText))
                     .anySatisfy(text -> assertThat(text).contains("n2 at", "can be reached"))
                     .noneMatch(text -> text.contains("n1 at"));
         }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// The part of `PlanCheck` for users, roles and policies. Pure.
 record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogLimits limits) {
-    void check(Faults faults) {
+    void check(FileErrors faults) {
         var access = plan.access();
         int userCount = present.users().size();
         int maxUsers = limits.counts().getOrDefault(CatalogLimits.MAX_USERS, Integer.MAX_VALUE);
@@ -23,7 +23,8 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
             var place = placeOf(user.name());
             UserRules.nameFault(user.name()).ifPresent(why -> faults.add(place, why));
             PlanCheck.require(Gated.USERS, limits, place, faults);
-            if (++userCount > maxUsers) faults.add(place, "this would exceed the limit of " + maxUsers + " users (max-users)");
+            if (++userCount > maxUsers)
+                faults.add(place, "this would exceed the limit of " + maxUsers + " users (max-users)");
         }
         changedUsers()
                 .forEach(user -> user.password()
@@ -52,7 +53,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
     }
 
     /// What is pruned makes no room: it is removed last.
-    private void checkPolicies(Faults faults) {
+    private void checkPolicies(FileErrors faults) {
         var roles = present.roles();
         for (var put : plan.access().policies().puts()) {
             var place = placeOf(put.user());
@@ -71,7 +72,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
     }
 
     /// A cluster that checks users keeps an enabled super user, and none disables its last one.
-    private void checkLastSuperUser(Faults faults) {
+    private void checkLastSuperUser(FileErrors faults) {
         var enabled = present.users().values().stream()
                 .map(UserAccount::info)
                 .filter(user -> user.isSuper().orElse(false) && user.isEnabled().orElse(true))
@@ -104,7 +105,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
     }
 
     /// From its first super user on, a cluster lets only super users change users, policies and settings.
-    private void checkFirstSuperUser(Faults faults) {
+    private void checkFirstSuperUser(FileErrors faults) {
         var access = plan.access();
         var supers = changedUsers()
                 .filter(user -> user.isSuper().orElse(false))
@@ -125,6 +126,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         if (guardedSteps > 1)
             faults.add(
                     placeOf(supers.getFirst()),
-                    supers.getFirst() + " would be the first super user, after which only super users may make" + " the other changes: run this command as that user (TRIJET_CREDENTIALS)");
+                    supers.getFirst() + " would be the first super user, after which only super users may make"
+                            + " the other changes: run this command as that user (TRIJET_CREDENTIALS)");
     }
 }

@@ -34,7 +34,7 @@ record AccessPlan(
     private static final String USER = "user";
 
     /// What is not wanted is deleted only if `prunes`, and never the user `self`, as whom this is done.
-    static AccessPlan of(WantedState wanted, PresentState present, boolean prunes, String self, Faults faults) {
+    static AccessPlan of(WantedState wanted, PresentState present, boolean prunes, String self, FileErrors faults) {
         var plan = new AccessPlan(
                 self,
                 new ArrayList<>(),
@@ -72,7 +72,7 @@ record AccessPlan(
     }
 
     /// A role is there as long as it has policies: one that goes loses them all.
-    private void compareRoles(WantedState wanted, PresentState present, boolean prunes, Faults faults) {
+    private void compareRoles(WantedState wanted, PresentState present, boolean prunes, FileErrors faults) {
         var none = new WantedPolicies(Optional.of(List.of()), Optional.of(List.of()));
         wanted.roles().forEach((name, role) -> {
             var before = acl(RoleName.asUser(name), present);
@@ -91,7 +91,7 @@ record AccessPlan(
         return roles;
     }
 
-    private void create(String name, WantedUser user, Faults faults) {
+    private void create(String name, WantedUser user, FileErrors faults) {
         if (user.secret().isEmpty()) {
             var why = user.secretTrouble().isEmpty()
                     ? "'secret: ${NAME}' reads one from the environment, 'secret-file: FILE' from a file"

@@ -9,7 +9,7 @@ import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.tools.apply.WantedState.Section;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.Refusal;
+import io.trijet.tools.wire.ErrorResponse;
 import io.trijet.tools.wire.SettingsAdmin;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public record ClusterFacts(
         try {
             return Optional.of(
                     admins.users().users().stream().map(UserInfo::name).collect(Collectors.toSet()));
-        } catch (Refusal _) {
+        } catch (ErrorResponse _) {
             return Optional.empty();
         }
     }

@@ -34,7 +34,7 @@ public final class ClusterFiles {
     /// Sections that begin so are ignored, as in Docker Compose: they hold anchors.
     private static final String EXTENSION_PREFIX = "x-";
 
-    private final Faults faults = new Faults();
+    private final FileErrors faults = new FileErrors();
     private final PolicyReader policyReader = new PolicyReader(faults);
     private final ScopeReader scopeReader = new ScopeReader(faults);
     private final UserReader userReader;
@@ -63,7 +63,8 @@ public final class ClusterFiles {
             throw new Failure(
                     ExitCode.CONFIGURATION,
                     String.join(", ", files.emptyFiles) + ": empty, so there is nothing to compare or apply",
-                    "the sections are " + String.join(", ", Section.KEYS) + "; trijet export prints them for a cluster");
+                    "the sections are " + String.join(", ", Section.KEYS)
+                            + "; trijet export prints them for a cluster");
         return new WantedState(
                 files.sections,
                 files.topics,
@@ -111,8 +112,7 @@ public final class ClusterFiles {
                 else
                     faults.add(
                             member.place(),
-                            "unknown section '" + member.key() + "': "
-                                    + NearestName.hint(member.key(), Section.KEYS));
+                            "unknown section '" + member.key() + "': " + NearestName.hint(member.key(), Section.KEYS));
             }
         }
         if (isEmpty) emptyFiles.add(file);

@@ -47,7 +47,8 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         shorterTime(steps).ifPresent(warnings::add);
         var timeless = where(steps, (was, is) -> time(was).isPresent() && time(is).isEmpty());
         if (!timeless.isEmpty())
-            warnings.add("without its retention of " + ReservedTime.of(timeless.getFirst().before) + " the topic falls back to the log's retention; if that is shorter, this deletes "
+            warnings.add("without its retention of " + ReservedTime.of(timeless.getFirst().before)
+                    + " the topic falls back to the log's retention; if that is shorter, this deletes "
                     + sum(timeless, (_, stats) -> MessageCount.someOf(stored(stats, _ -> true))));
         var smaller = where(steps, (was, is) -> bytes(is) < bytes(was));
         if (!smaller.isEmpty())

@@ -14,7 +14,9 @@ import java.util.TreeSet;
 
 /// Reports how a change of the queues of FIFO topics affects message order. Changes nothing.
 public record OrderWarnings(TopicAdmin admin) {
-    private static final String CONSEQUENCE = "new messages of a key that moves can overtake its unconsumed ones," + " and remoting producers with a queue selector move nearly all their keys." + " To preserve order, stop the producers and let the consumers catch up first";
+    private static final String CONSEQUENCE = "new messages of a key that moves can overtake its unconsumed ones,"
+            + " and remoting producers with a queue selector move nearly all their keys."
+            + " To preserve order, stop the producers and let the consumers catch up first";
     /// So many topics are named in the warning about a broker name.
     private static final int MAX_TOPICS = 20;
 
@@ -29,7 +31,8 @@ public record OrderWarnings(TopicAdmin admin) {
             if (before.equals(after)) continue;
             if (!before.isEmpty() && !after.isEmpty()) warnings.add(moved(change.topic(), before, after));
             else if (change.before().size() > 1)
-                warnings.add("FIFO topic " + change.topic() + ": its keys move between queues while the permission is changed on each broker name in turn");
+                warnings.add("FIFO topic " + change.topic()
+                        + ": its keys move between queues while the permission is changed on each broker name in turn");
         }
         return explained(warnings);
     }

@@ -42,7 +42,7 @@ final class Places {
 
     /// Of the value of that key; of the name if the file leaves the key out.
     Place of(Section section, String name, String key) {
-        return member(section, name).value().members("", new Faults()).stream()
+        return member(section, name).value().members("", new FileErrors()).stream()
                 .filter(member -> member.key().equals(key))
                 .map(member -> member.value().place())
                 .findFirst()

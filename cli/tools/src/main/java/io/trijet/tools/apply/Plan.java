@@ -25,12 +25,12 @@ public record Plan(
         ConfigPlan<TopicConfig> topics,
         List<TopicChange> topicChanges) {
     /// Of one request.
-    private static final int MOST = 100;
+    private static final int MAX = 100;
 
     /// What is not wanted is deleted only if `prunes`, in sections that a file has. `self` is the user as whom this
     /// is done: it is never deleted.
     public static Plan of(WantedState wanted, PresentState present, boolean prunes, String self) throws Failure {
-        var faults = new Faults();
+        var faults = new FileErrors();
         // Dead letters are never pruned: their topics are the broker's.
         var compared = present.topics(
                 topic -> !Names.isDeadLetterTopic(topic) || wanted.topics().containsKey(topic));
@@ -147,8 +147,8 @@ public record Plan(
     private static <C> void put(SortedMap<String, List<C>> puts, Writer<C> writer) throws Failure {
         for (Map.Entry<String, List<C>> broker : puts.entrySet()) {
             var configs = broker.getValue();
-            for (int i = 0; i < configs.size(); i += MOST)
-                writer.put(broker.getKey(), configs.subList(i, Math.min(configs.size(), i + MOST)));
+            for (int i = 0; i < configs.size(); i += MAX)
+                writer.put(broker.getKey(), configs.subList(i, Math.min(configs.size(), i + MAX)));
         }
     }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 public record PlanCheck(WantedState wanted, PresentState present, Plan plan, ClusterFacts facts) {
     /// Throws with all that would be rejected.
     public void requireAccepted() throws Failure {
-        var faults = new Faults();
+        var faults = new FileErrors();
         plan.topics().puts().values().forEach(topics -> topics.forEach(topic -> check(topic, faults)));
         plan.groups().puts().values().forEach(groups -> groups.forEach(group -> check(group, faults)));
         checkCounts(faults);
@@ -42,15 +42,15 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
         faults.check();
     }
 
-    private void check(TopicConfig topic, Faults faults) {
+    private void check(TopicConfig topic, FileErrors faults) {
         var name = topic.name();
         Function<String, Place> at = key -> wanted.places().of(Section.TOPICS, name, key);
         if (facts.systemTopics().contains(name))
             faults.add(wanted.places().of(Section.TOPICS, name), "topic " + name + " is a system topic");
-        int most = limit(CatalogLimits.MAX_QUEUES);
-        var tooMany = "a topic can have at most " + most + " queues: " + CatalogLimits.MAX_QUEUES;
-        if (topic.writeQueues() > most) faults.add(at.apply("queues"), tooMany);
-        else if (topic.readQueues() > most) faults.add(at.apply("read-queues"), tooMany);
+        int max = limit(CatalogLimits.MAX_QUEUES);
+        var tooMany = "a topic can have at most " + max + " queues: " + CatalogLimits.MAX_QUEUES;
+        if (topic.writeQueues() > max) faults.add(at.apply("queues"), tooMany);
+        else if (topic.readQueues() > max) faults.add(at.apply("read-queues"), tooMany);
         var hours = new TreeMap<>(topic.attributes());
         hours.keySet().retainAll(Set.of(Attributes.RESERVE_TIME));
         if (Attributes.OF_TOPIC.fault(name, Collections.emptySortedMap(), hours).isPresent())
@@ -62,7 +62,7 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
         if (topic.hasPriorities()) require(Gated.PRIORITIES, facts.limits(), at.apply("type"), faults);
     }
 
-    private void check(GroupConfig group, Faults faults) {
+    private void check(GroupConfig group, FileErrors faults) {
         if (group.retryPolicy().isPresent())
             require(
                     Gated.RETRY_DELAYS,
@@ -71,13 +71,13 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
                     faults);
     }
 
-    static void require(Gated feature, CatalogLimits limits, Place place, Faults faults) {
+    static void require(Gated feature, CatalogLimits limits, Place place, FileErrors faults) {
         if (limits.unavailable().contains(feature))
             faults.add(place, "this requires a finished upgrade: run 'trijet upgrade --finish'");
     }
 
     /// What is pruned makes no room: it is deleted last. Each group has a retry topic.
-    private void checkCounts(Faults faults) {
+    private void checkCounts(FileErrors faults) {
         var groups = new HashSet<>(facts.groups());
         var topics = new HashSet<>(facts.topics());
         for (var group : names(plan.groups())) {
@@ -100,7 +100,7 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private boolean exceeds(Set<String> names, String key, Place place, Faults faults) {
+    private boolean exceeds(Set<String> names, String key, Place place, FileErrors faults) {
         if (names.size() <= limit(key)) return false;
         faults.add(place, "this would make the total " + names.size() + ", but " + key + " is " + limit(key));
         return true;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Reads the policies that a file has for a user or role.
-record PolicyReader(Faults faults) {
+record PolicyReader(FileErrors faults) {
     static final String POLICIES = "policies";
     static final String DEFAULT_POLICIES = "default-policies";
     static final String ALLOW = "allow";

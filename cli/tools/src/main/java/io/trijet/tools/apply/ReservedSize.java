@@ -25,7 +25,9 @@ public final class ReservedSize {
     /// The change of the topic's attributes for `500MiB`, `10GiB` or `default`.
     public static String change(String size) {
         var value = canonical(size)
-                .orElseThrow(() -> new IllegalArgumentException("a topic's size must be a number with a unit, such as 500MiB, 10GB or 1.5TiB, or 'default'; was '" + size + "'"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a topic's size must be a number with a unit, such as 500MiB, 10GB or 1.5TiB, or 'default'; was '"
+                                + size + "'"));
         return "+" + Attributes.RESERVE_SIZE + "=" + attribute(value);
     }
 

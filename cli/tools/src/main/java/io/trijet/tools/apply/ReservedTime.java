@@ -46,7 +46,8 @@ public final class ReservedTime {
 
     private static String hours(String time) {
         if (time.equals(DEFAULT)) return NONE;
-        var wrong = "a topic's retention must be a whole number of hours, such as 12h or 30d, or 'default'; was '" + time + "'";
+        var wrong = "a topic's retention must be a whole number of hours, such as 12h or 30d, or 'default'; was '"
+                + time + "'";
         Duration kept;
         try {
             kept = Units.duration(time);

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /// Reads the values that a file sets for one user, client, topic or node, or for the cluster, under the cluster's own
 /// keys.
-record ScopeReader(Faults faults) {
+record ScopeReader(FileErrors faults) {
     static final List<String> QUOTAS =
             Arrays.stream(QuotaKind.values()).map(QuotaKind::option).toList();
 
@@ -24,7 +24,8 @@ record ScopeReader(Faults faults) {
         if (SettingScope.parse(scope.key()).filter(ScopeReader::hasQuotas).isEmpty())
             faults.add(
                     scope.place(),
-                    "'" + scope.key() + "' is not a quota entity: use user:NAME, client:ID, topic:NAME or group:NAME, with * for any name");
+                    "'" + scope.key()
+                            + "' is not a quota entity: use user:NAME, client:ID, topic:NAME or group:NAME, with * for any name");
         var quotas = new TreeMap<String, String>();
         for (var member : scope.value().members("quotas, such as 'in: 1000/s'", faults)) {
             var kind = Arrays.stream(QuotaKind.values())

@@ -28,7 +28,7 @@ record SecretSource(Map<String, String> environment) {
     }
 
     /// `text` is the secret itself, or names a variable.
-    Found ofText(YamlValue value, String text, Faults faults) {
+    Found ofText(YamlValue value, String text, FileErrors faults) {
         var variable = VARIABLE.matcher(text);
         if (variable.matches() && !value.hasLocalTag())
             return Found.of(environment.getOrDefault(variable.group(1), ""), variable.group(1) + " is not set");
@@ -36,12 +36,13 @@ record SecretSource(Map<String, String> environment) {
             return Found.of(text, "the secret is empty");
         faults.add(
                 value.place(),
-                "this looks like a placeholder: a secret must be literal text or a single ${NAME};" + " if the secret really looks like this, pass it in ${NAME}");
+                "this looks like a placeholder: a secret must be literal text or a single ${NAME};"
+                        + " if the secret really looks like this, pass it in ${NAME}");
         return Found.NONE;
     }
 
     /// `name` is seen from the file that names it.
-    Found ofFile(YamlValue value, String name, Faults faults) {
+    Found ofFile(YamlValue value, String name, FileErrors faults) {
         var file = Path.of(value.file()).resolveSibling(name);
         try {
             var text = Files.readString(file);

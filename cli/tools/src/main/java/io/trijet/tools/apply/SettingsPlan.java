@@ -70,7 +70,8 @@ record SettingsPlan(
         return changes.stream()
                 .filter(change -> change.name().contains(" " + RETENTION))
                 .filter(change -> change.settings().stream().noneMatch(detail -> isIncrease(change, detail)))
-                .map(change -> change + ": if the nodes currently retain more, this deletes an unknown number" + " of messages from all topics that have no longer retention of their own")
+                .map(change -> change + ": if the nodes currently retain more, this deletes an unknown number"
+                        + " of messages from all topics that have no longer retention of their own")
                 .toList();
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Reads one user of a file, with its policies.
-record UserReader(SecretSource secrets, PolicyReader policyReader, Faults faults) {
+record UserReader(SecretSource secrets, PolicyReader policyReader, FileErrors faults) {
     static final String SUPER = "super";
     static final String ENABLED = "enabled";
     static final String ROLES = "roles";

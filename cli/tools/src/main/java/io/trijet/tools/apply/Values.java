@@ -25,12 +25,12 @@ record Values(String expected, Function<String, Optional<String>> read) {
                 text -> all.stream().filter(text::equalsIgnoreCase).findFirst());
     }
 
-    static Values count(int least, int most) {
-        var expected = most == Integer.MAX_VALUE ? "a number from " + least : "a number from " + least + " to " + most;
+    static Values count(int min, int max) {
+        var expected = max == Integer.MAX_VALUE ? "a number from " + min : "a number from " + min + " to " + max;
         return new Values(expected, text -> {
             try {
                 int count = Integer.parseInt(text);
-                return count < least || count > most ? Optional.empty() : Optional.of(Integer.toString(count));
+                return count < min || count > max ? Optional.empty() : Optional.of(Integer.toString(count));
             } catch (NumberFormatException _) {
                 return Optional.empty();
             }

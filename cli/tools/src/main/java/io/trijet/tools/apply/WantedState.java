@@ -4,7 +4,7 @@ package io.trijet.tools.apply;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.Refusal;
+import io.trijet.tools.wire.ErrorResponse;
 import io.trijet.tools.wire.SettingsAdmin;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -77,19 +77,19 @@ public record WantedState(
         try {
             return new WantedState(
                     sections, topics, groups, roles, users, cluster.checked(settings), places, emptyFiles);
-        } catch (Refusal refusal) {
-            if (refusal.code() != ExitCode.REFUSED || refusal.responseCode() == ResponseCode.NO_PERMISSION)
-                throw refusal;
-            var faults = new Faults();
-            locate(refusal.remark(), cluster, faults);
+        } catch (ErrorResponse rejection) {
+            if (rejection.code() != ExitCode.REJECTED || rejection.responseCode() == ResponseCode.NO_PERMISSION)
+                throw rejection;
+            var faults = new FileErrors();
+            locate(rejection.remark(), cluster, faults);
             faults.check();
-            throw refusal;
+            throw rejection;
         }
     }
 
     /// The cluster names no scope, so each setting is checked alone. Those that fail only together, or for another
     /// reason alone, are reported at the first scope.
-    private void locate(String remark, SettingsAdmin cluster, Faults faults) throws Failure {
+    private void locate(String remark, SettingsAdmin cluster, FileErrors faults) throws Failure {
         var scopes = settings.keySet().stream()
                 .filter(scope -> !PresentState.hasQuotas(scope))
                 .toList();
@@ -114,8 +114,8 @@ public record WantedState(
             one.put(scope, new TreeMap<>(Map.of(setting.getKey(), setting.getValue())));
             var _ = cluster.checked(one);
             return Optional.empty();
-        } catch (Refusal refusal) {
-            return Optional.of(refusal.remark());
+        } catch (ErrorResponse rejection) {
+            return Optional.of(rejection.remark());
         }
     }
 }

@@ -97,7 +97,7 @@ record YamlValue(String file, Node node) {
     ///
     /// A merge key (`<<: *usual`, or a list of aliases) adds the members that the mapping lacks. Of several merged
     /// mappings the earlier one wins.
-    List<Member> members(String expected, Faults faults) {
+    List<Member> members(String expected, FileErrors faults) {
         var members = new LinkedHashMap<String, Member>();
         var visited = Collections.newSetFromMap(new IdentityHashMap<Node, Boolean>());
         var waiting = new ArrayDeque<YamlValue>();
@@ -124,7 +124,7 @@ record YamlValue(String file, Node node) {
                 : List.of(this);
     }
 
-    private List<Member> ownMembers(String expected, Faults faults) {
+    private List<Member> ownMembers(String expected, FileErrors faults) {
         var members = new ArrayList<Member>();
         if (!(node instanceof MappingNode mapping)) {
             faults.add(place(), "expected " + expected + (node instanceof SequenceNode ? ", not a list" : ""));
@@ -141,7 +141,8 @@ record YamlValue(String file, Node node) {
             if ((name.getValue() + value.text().orElse("")).indexOf(ConfigText.REPLACEMENT) >= 0)
                 faults.add(key.place(), "this line is not UTF-8: save the file as UTF-8");
             var before = name.getValue().equals(MERGE) ? null : seen.putIfAbsent(name.getValue(), key.place());
-            if (before != null) faults.add(key.place(), "'" + name.getValue() + "' is already defined on line " + before.line());
+            if (before != null)
+                faults.add(key.place(), "'" + name.getValue() + "' is already defined on line " + before.line());
             else members.add(new Member(name.getValue(), key.place(), value));
         }
         return members;

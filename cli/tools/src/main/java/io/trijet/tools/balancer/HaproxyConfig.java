@@ -68,8 +68,8 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
     public Optional<String> warning() {
         var hosts = nodes.stream().map(BalancerTargets::publicHost).distinct().toList();
         if (hosts.size() == 1 && !hosts.contains("")) return Optional.empty();
-        return Optional.of(
-                "not all routes point to one load balancer yet:" + " once it is running, give every node the same public-host");
+        return Optional.of("not all routes point to one load balancer yet:"
+                + " once it is running, give every node the same public-host");
     }
 
     private void check() {
@@ -77,9 +77,12 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
         for (var node : nodes) {
 
             if (!differingPorts(first, node).isEmpty())
-                throw new IllegalArgumentException(first.node() + " and " + node.node() + " advertise different ports to clients: give all nodes public-host and the same public-ports");
+                throw new IllegalArgumentException(
+                        first.node() + " and " + node.node()
+                                + " advertise different ports to clients: give all nodes public-host and the same public-ports");
             if (isLoopback(node.http()) && !node.ports().stream().allMatch(port -> isLoopback("//" + port.target())))
-                throw new IllegalArgumentException(node.node() + " serves health checks only at " + node.http() + ": set its http-listen to 0.0.0.0:PORT");
+                throw new IllegalArgumentException(node.node() + " serves health checks only at " + node.http()
+                        + ": set its http-listen to 0.0.0.0:PORT");
         }
     }
 

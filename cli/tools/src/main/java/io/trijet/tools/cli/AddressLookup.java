@@ -73,7 +73,8 @@ final class AddressLookup {
                         + advertised
                                 .map(node -> ": " + node.url() + " is unreachable from here, or rejects this user")
                                 .orElse(""),
-                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS," + " or specify a node with --url http://HOST:8071");
+                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS,"
+                        + " or specify a node with --url http://HOST:8071");
     }
 
     private static List<String> advertisedNodes(AdvertisedNode first) throws Failure {
@@ -171,7 +172,9 @@ final class AddressLookup {
         for (var url : urls) if (status(url).isPresent()) answering.add(url);
         if (answering.isEmpty())
             throw new Failure(
-                    ExitCode.UNREACHABLE, "no node is responding at " + String.join(", ", urls), "specify the lab with --url");
+                    ExitCode.UNREACHABLE,
+                    "no node is responding at " + String.join(", ", urls),
+                    "specify the lab with --url");
         try (var api = lab.open()) {
             return interruptibly(() -> api.get("/v1/cluster", LabCluster.class, TIMEOUT)).nodes().stream()
                     .anyMatch(node -> answering.stream().anyMatch(url -> isSameServer(url, "http://" + node.http())));

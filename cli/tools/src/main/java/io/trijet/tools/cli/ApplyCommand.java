@@ -26,8 +26,10 @@ import picocli.CommandLine.Option;
         name = "apply",
         header = "Create topics, groups, users and quotas from a file",
         description = {
-            "Creates and changes topics, consumer groups, users, roles," + " policies, quotas and settings to match their description in files.",
-            "The command is idempotent: what already matches is left unchanged," + " and the next run completes an interrupted one. docs/apply.md lists the keys."
+            "Creates and changes topics, consumer groups, users, roles,"
+                    + " policies, quotas and settings to match their description in files.",
+            "The command is idempotent: what already matches is left unchanged,"
+                    + " and the next run completes an interrupted one. docs/apply.md lists the keys."
         })
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
@@ -37,7 +39,8 @@ public final class ApplyCommand implements Callable<Integer> {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "a YAML file, a directory of .yaml files," + " or - for standard input; several are merged into one description")
+            description = "a YAML file, a directory of .yaml files,"
+                    + " or - for standard input; several are merged into one description")
     private List<String> files = List.of();
 
     @Option(names = "--dry-run", description = "only show what would change. Exit code 0: no changes, 1: changes")
@@ -45,7 +48,8 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--prune",
-            description = "also delete what exists in the cluster but not in the files," + " for each section that the files have")
+            description = "also delete what exists in the cluster but not in the files,"
+                    + " for each section that the files have")
     private boolean prunes;
 
     @Mixin
@@ -64,12 +68,12 @@ public final class ApplyCommand implements Callable<Integer> {
         var plan = Plan.of(wanted, present, prunes, self);
         var check = new PlanCheck(wanted, present, plan, ClusterFacts.read(admins, wanted));
         check.requireAccepted();
-        check.notes().forEach(context.output::tell);
-        plan.notes().forEach(context.output::tell);
+        check.notes().forEach(context.output::report);
+        plan.notes().forEach(context.output::report);
         var warnings = plan.warnings(admins);
         if (isDryRun) {
             show(plan, warnings);
-            Confirmation.print(warnings, context.output::tell);
+            Confirmation.print(warnings, context.output::report);
             return plan.changes().isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }
         confirm(plan.deletions(), warnings);
@@ -93,13 +97,13 @@ public final class ApplyCommand implements Callable<Integer> {
         if (!deletions.isEmpty()) {
             var names = deletions.stream().map(Change::toString).collect(Collectors.joining("\n"));
             if (!confirmation.isAvailable()) {
-                Confirmation.print(warnings, context.output::tell);
+                Confirmation.print(warnings, context.output::report);
                 throw new Failure(
-                        ExitCode.REFUSED, "this would delete\n" + names, "confirm with --yes; nothing was changed");
+                        ExitCode.REJECTED, "this would delete\n" + names, "confirm with --yes; nothing was changed");
             }
             all.addFirst("--prune deletes\n" + names);
         }
-        confirmation.ask(all, context.output::tell);
+        confirmation.ask(all, context.output::report);
     }
 
     private void show(Plan plan, List<String> warnings) {

@@ -20,8 +20,10 @@ import picocli.CommandLine.Option;
         name = "balancer",
         header = "Print an HAProxy configuration for this cluster",
         description = {
-            "Queries every node for its ports, and prints a haproxy.cfg" + " that gives clients one address for the cluster.",
-            "Once HAProxy is running, set the key public-host on the nodes. Ports for future" + " broker names are included; run the command again when nodes are added or removed."
+            "Queries every node for its ports, and prints a haproxy.cfg"
+                    + " that gives clients one address for the cluster.",
+            "Once HAProxy is running, set the key public-host on the nodes. Ports for future"
+                    + " broker names are included; run the command again when nodes are added or removed."
         })
 public final class BalancerCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -38,8 +40,8 @@ public final class BalancerCommand implements Callable<Integer> {
     @Option(
             names = "--source",
             paramLabel = "ADDRESS",
-            description =
-                    "the IP address from which HAProxy connects to the nodes," + " if proxy-protocol-from requires a particular one")
+            description = "the IP address from which HAProxy connects to the nodes,"
+                    + " if proxy-protocol-from requires a particular one")
     private Optional<String> source = Optional.empty();
 
     record Outcome(String haproxy) {}
@@ -52,7 +54,7 @@ public final class BalancerCommand implements Callable<Integer> {
         try {
             var configuration = new HaproxyConfig(nodes, bind, source);
             var text = configuration.text();
-            configuration.warning().ifPresent(context.output::tell);
+            configuration.warning().ifPresent(context.output::report);
             return context.done(new Outcome(text), text.stripTrailing());
         } catch (IllegalArgumentException e) {
             throw new Failure(

@@ -73,7 +73,7 @@ final class BodyCommand implements Callable<Integer> {
         try {
             writeNew(bytes, to);
         } catch (FileAlreadyExistsException e) {
-            throw new Failure(ExitCode.REFUSED, to + " exists", "choose another file", e);
+            throw new Failure(ExitCode.REJECTED, to + " exists", "choose another file", e);
         } catch (IOException e) {
             throw new Failure(ExitCode.USAGE, to + " cannot be written: " + e, "choose another file", e);
         }

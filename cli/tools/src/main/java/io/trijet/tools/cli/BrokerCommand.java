@@ -37,7 +37,9 @@ public final class BrokerCommand {
     @Command(
             description = {
                 "Adds a broker name to the running cluster (mode raft).",
-                "Once all nodes have opened it, it is advertised to consumers," + " and a minute later to producers. Topics get queues on it," + " except FIFO topics, whose messages would move to other queues."
+                "Once all nodes have opened it, it is advertised to consumers,"
+                        + " and a minute later to producers. Topics get queues on it,"
+                        + " except FIFO topics, whose messages would move to other queues."
             })
     int add(
             @Mixin NodesContext context,
@@ -47,7 +49,7 @@ public final class BrokerCommand {
         try (var api = leader(context)) {
             api.post("/v1/broker-names", Map.of("name", name), PATIENCE);
             var names = awaitOpened(api, name);
-            return context.done(names, told(names, name));
+            return context.done(names, reported(names, name));
         }
     }
 
@@ -67,15 +69,18 @@ public final class BrokerCommand {
     private static Failure notOpened(String name, List<String> missing) {
         var why = missing.isEmpty() ? " has no leader yet" : " is not open on " + String.join(", ", missing) + " yet";
         return new Failure(
-                ExitCode.REFUSED,
+                ExitCode.REJECTED,
                 name + why + ", so it is not advertised to clients",
-                "trijet status shows what is wrong; once that is fixed," + " the addition continues without this command");
+                "trijet status shows what is wrong; once that is fixed,"
+                        + " the addition continues without this command");
     }
 
     @Command(
             description = {
                 "Closes a broker name to producers, which then send to the others.",
-                "Consumers can still read its messages until retention deletes them." + " This is meant for the first broker name of a large cluster, of which every" + " node has a replica. The keys that FIFO topics have on it move to other queues."
+                "Consumers can still read its messages until retention deletes them."
+                        + " This is meant for the first broker name of a large cluster, of which every"
+                        + " node has a replica. The keys that FIFO topics have on it move to other queues."
             })
     int close(
             @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
@@ -84,9 +89,7 @@ public final class BrokerCommand {
         return context.done(Map.of("closed", name), "producers will switch to the other broker names within 30 s");
     }
 
-    @Command(
-            description =
-                    "Reopens a closed broker name to producers. Keys of FIFO topics move back to it.")
+    @Command(description = "Reopens a closed broker name to producers. Keys of FIFO topics move back to it.")
     int open(
             @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
             throws Failure {
@@ -97,7 +100,7 @@ public final class BrokerCommand {
     private static void offer(NodesContext context, Confirmation confirmation, String name, boolean isOffered)
             throws Failure {
         var admin = context.admin();
-        confirmation.ask(orderWarnings(admin, name, isOffered), context.output::tell);
+        confirmation.ask(orderWarnings(admin, name, isOffered), context.output::report);
         admin.offerToProducers(name, isOffered);
     }
 
@@ -117,10 +120,10 @@ public final class BrokerCommand {
                 .findFirst();
     }
 
-    private static String told(BrokerNames names, String name) {
+    private static String reported(BrokerNames names, String name) {
         var added = find(names, name).orElseThrow();
         if (added.takesMessages()) return "the cluster has " + name;
-        if (added.refusesProducers())
+        if (added.rejectsProducers())
             return "the cluster has " + name + ", which is closed to producers: trijet broker open " + name;
         return "the cluster has " + name + ": it is advertised to consumers now, and to producers in a minute";
     }
@@ -128,8 +131,8 @@ public final class BrokerCommand {
     private static HttpApi leader(NodesContext context) throws Failure, InterruptedException {
         return context.nodes()
                 .toLeader(account -> 2)
-                .orElseThrow(
-                        () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
+                .orElseThrow(() -> new Failure(
+                        ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
     }
 
     private static String table(BrokerNames names) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.cluster.RollingRestart;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -28,11 +28,16 @@ public final class ClusterCommand {
     @Command(
             description = {
                 "Restarts all nodes of a raft cluster, one by one. Needs the lab.",
-                "For each node, it transfers leadership, waits until clients have moved to" + " the other nodes (at most 35 s: they poll their routes every 30 s)," + " restarts the node and waits until it has caught up. Progress goes to standard error."
+                "For each node, it transfers leadership, waits until clients have moved to"
+                        + " the other nodes (at most 35 s: they poll their routes every 30 s),"
+                        + " restarts the node and waits until it has caught up. Progress goes to standard error."
             })
     int restart(
             @Mixin NodesContext context,
-            @Option(names = "--rolling", required = true, description = "restart one node at a time (the only supported method)")
+            @Option(
+                            names = "--rolling",
+                            required = true,
+                            description = "restart one node at a time (the only supported method)")
                     boolean rolling)
             throws Failure, InterruptedException {
         assert rolling : "picocli requires it";
@@ -40,20 +45,23 @@ public final class ClusterCommand {
         var lab = nodes.askLab()
                 .orElseThrow(() -> new Failure(
                         ExitCode.UNREACHABLE,
-                        "no lab is responding at " + context.connections.lab.url() + ", and only the lab can start nodes",
-                        "specify the lab with --url; on real machines," + " run trijet node drain NODE and restart the service, one node at a time"));
+                        "no lab is responding at " + context.connections.lab.url()
+                                + ", and only the lab can start nodes",
+                        "specify the lab with --url; on real machines,"
+                                + " run trijet node drain NODE and restart the service, one node at a time"));
         var mode = lab.mode().orElse("");
         if (!mode.equals("raft"))
             throw new Failure(
-                    ExitCode.REFUSED,
-                    "this cluster is in mode '" + mode + "', where a restarted master does not regain leadership automatically",
+                    ExitCode.REJECTED,
+                    "this cluster is in mode '" + mode
+                            + "', where a restarted master does not regain leadership automatically",
                     "restart its slaves one by one, then promote one and restart the master");
         long began = System.nanoTime();
         try (var api = context.connections.lab()) {
             var urls = new LinkedHashMap<String, String>();
             for (var node : nodes.all(Optional.of(lab))) urls.put(node.node(), node.http());
             var restarting = new ThroughLab(urls, api);
-            new RollingRestart<>(restarting, context.output::tell).run();
+            new RollingRestart<>(restarting, context.output::report).run();
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
             var names = restarting.names();
             return context.done(new Outcome(names, millis), names.size() + " nodes restarted in " + millis + " ms");
@@ -70,7 +78,7 @@ public final class ClusterCommand {
         }
 
         @Override
-        public Optional<NodeAccount> replication(String node) throws InterruptedException {
+        public Optional<ReplicationReport> replication(String node) throws InterruptedException {
             return Nodes.replication(http(node));
         }
 

@@ -16,7 +16,9 @@ class ClusterOptions {
             names = "--cluster",
             paramLabel = "ADDRESS",
             converter = AddressConverter.class,
-            description = "the cluster: a node's URL, name servers such as mq1:9876,mq2:9876," + " or a node's configuration file (default: TRIJET_URL," + " /etc/trijet/trijet.conf, NAMESRV_ADDR, or this machine)")
+            description = "the cluster: a node's URL, name servers such as mq1:9876,mq2:9876,"
+                    + " or a node's configuration file (default: TRIJET_URL,"
+                    + " /etc/trijet/trijet.conf, NAMESRV_ADDR, or this machine)")
     private Optional<ClusterAddress> cluster = Optional.empty();
 
     @Option(
@@ -43,9 +45,9 @@ class ClusterOptions {
     }
 
     /// The configuration of this machine's node; empty if there is none.
-    final Optional<NodeFile> file() throws Failure {
+    final Optional<LocalNodeFile> file() throws Failure {
         requireOnce(config.isPresent() && clusterFile().isPresent(), "-c");
-        return NodeFile.find(config.or(this::clusterFile), usualFile);
+        return LocalNodeFile.find(config.or(this::clusterFile), usualFile);
     }
 
     final boolean hasFileOption() {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.api.answer.NodeAccount.ReplicaAccount;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ReplicaReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.protocol.text.TextTable;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 record ClusterStatus(
         String mode,
         List<Node> nodes,
-        List<Group> groups,
+        @JsonProperty("groups") List<Shard> shards,
         boolean healthy,
         List<String> damage,
         List<String> troubles,
@@ -39,8 +40,8 @@ record ClusterStatus(
     record Node(String node, String process, String http) {}
 
     /// One group, in the words of the account to believe: the leader's, else that of the furthest log.
-    record Group(
-            String group,
+    record Shard(
+            @JsonProperty("group") String brokerName,
             String mode,
             long term,
             String leader,
@@ -65,60 +66,60 @@ record ClusterStatus(
             String reason) {}
 
     /// Answer of one node: its name, process and HTTP address, and its own account if it gave one.
-    record Answer(Node node, Optional<NodeAccount> replication) {
-        private List<GroupAccount> groups() {
-            return replication.map(NodeAccount::groups).orElse(List.of());
+    record Answer(Node node, Optional<ReplicationReport> replication) {
+        private List<ShardReport> shards() {
+            return replication.map(ReplicationReport::shards).orElse(List.of());
         }
 
-        private Optional<GroupAccount> group(String name) {
-            return replication.flatMap(account -> account.group(name));
+        private Optional<ShardReport> shard(String name) {
+            return replication.flatMap(account -> account.shard(name));
         }
     }
 
     static ClusterStatus of(String mode, List<Answer> answers) {
         var names = new TreeSet<String>();
-        for (var answer : answers) for (var account : answer.groups()) names.add(account.group());
-        var groups = names.stream().map(name -> group(name, answers)).toList();
-        var seen = mode.isEmpty() ? groups.stream().map(Group::mode).findFirst().orElse("") : mode;
-        int level = highest(answers, NodeAccount::featureLevel);
+        for (var answer : answers) for (var account : answer.shards()) names.add(account.brokerName());
+        var shards = names.stream().map(name -> shard(name, answers)).toList();
+        var seen = mode.isEmpty() ? shards.stream().map(Shard::mode).findFirst().orElse("") : mode;
+        int level = highest(answers, ReplicationReport::featureLevel);
         // Only a leader knows which replicas are in sync.
-        boolean isKnown = !groups.isEmpty()
-                && groups.stream()
-                        .allMatch(group -> group.mode().equals("raft")
+        boolean isKnown = !shards.isEmpty()
+                && shards.stream()
+                        .allMatch(shard -> shard.mode().equals("raft")
                                 && answers.stream()
-                                        .anyMatch(answer -> answer.group(group.group())
-                                                .filter(GroupAccount::leads)
+                                        .anyMatch(answer -> answer.shard(shard.brokerName())
+                                                .filter(ShardReport::leads)
                                                 .isPresent()));
-        var zones = new TreeMap<String, NodeAccount.ZoneAccount>();
+        var zones = new TreeMap<String, ReplicationReport.ZoneReport>();
         for (var answer : answers)
             answer.replication()
-                    .flatMap(NodeAccount::zones)
+                    .flatMap(ReplicationReport::zones)
                     .ifPresent(own -> zones.put(answer.node().node(), own));
         return new ClusterStatus(
                 seen,
                 answers.stream().map(Answer::node).toList(),
-                groups,
-                isHealthy(answers, groups),
+                shards,
+                isHealthy(answers, shards),
                 damage(answers),
                 troubles(answers),
                 level,
-                level == highest(answers, NodeAccount::newestFeatureLevel),
-                FailureTolerance.of(groups, isKnown),
-                ZoneTolerance.of(groups, zones, isKnown),
+                level == highest(answers, ReplicationReport::newestFeatureLevel),
+                FailureTolerance.of(shards, isKnown),
+                ZoneTolerance.of(shards, zones, isKnown),
                 unasked(answers));
     }
 
     private static List<String> unasked(List<Answer> answers) {
         var members = answers.stream()
-                .flatMap(answer -> answer.groups().stream())
+                .flatMap(answer -> answer.shards().stream())
                 .flatMap(account -> account.replicas().stream())
-                .map(ReplicaAccount::node)
+                .map(ReplicaReport::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         answers.forEach(answer -> members.remove(answer.node().node()));
         return List.copyOf(members);
     }
 
-    private static int highest(List<Answer> answers, ToIntFunction<NodeAccount> level) {
+    private static int highest(List<Answer> answers, ToIntFunction<ReplicationReport> level) {
         return answers.stream()
                 .flatMap(answer -> answer.replication().stream())
                 .mapToInt(level)
@@ -130,9 +131,10 @@ record ClusterStatus(
     private static List<String> damage(List<Answer> answers) {
         var sentences = new ArrayList<String>();
         for (var answer : answers)
-            for (var account : answer.groups())
+            for (var account : answer.shards())
                 for (var range : account.damage())
-                    sentences.add("corrupt on " + answer.node().node() + ": " + range.file() + " from position " + range.position() + " to " + range.until() + "; " + range.remedy());
+                    sentences.add("corrupt on " + answer.node().node() + ": " + range.file() + " from position "
+                            + range.position() + " to " + range.until() + "; " + range.remedy());
         return sentences;
     }
 
@@ -151,36 +153,36 @@ record ClusterStatus(
                     .forEach(sentence -> sentences.add(node + ": " + sentence));
         }
         for (var answer : answers)
-            for (var account : answer.groups())
+            for (var account : answer.shards())
                 if (!account.trouble().isEmpty())
-                    sentences.add(answer.node().node() + " in " + account.group() + ": " + account.trouble());
+                    sentences.add(answer.node().node() + " in " + account.brokerName() + ": " + account.trouble());
         var ackZones = answers.stream()
-                .flatMap(answer -> answer.replication().flatMap(NodeAccount::zones).stream())
-                .map(NodeAccount.ZoneAccount::ackZones);
+                .flatMap(answer -> answer.replication().flatMap(ReplicationReport::zones).stream())
+                .map(ReplicationReport.ZoneReport::ackZones);
         if (ackZones.distinct().count() > 1)
             sentences.add("nodes differ in ack-zones, and each leader uses its own value");
         return sentences;
     }
 
     /// Every node responds and rejects nothing, each shard has a leader, and all replicas are in sync.
-    private static boolean isHealthy(List<Answer> answers, List<Group> groups) {
+    private static boolean isHealthy(List<Answer> answers, List<Shard> shards) {
         return answers.stream()
                         .allMatch(answer -> answer.replication()
                                 .filter(account -> account.unready().isEmpty()
                                         && account.refusals().isEmpty())
                                 .isPresent())
-                && !groups.isEmpty()
-                && groups.stream()
-                        .allMatch(group -> !group.leader().isEmpty()
-                                && !group.replicas().isEmpty()
-                                && group.replicas().stream().allMatch(Replica::inSync));
+                && !shards.isEmpty()
+                && shards.stream()
+                        .allMatch(shard -> !shard.leader().isEmpty()
+                                && !shard.replicas().isEmpty()
+                                && shard.replicas().stream().allMatch(Replica::inSync));
     }
 
-    private static Group group(String name, List<Answer> answers) {
+    private static Shard shard(String name, List<Answer> answers) {
         var accounts =
-                answers.stream().flatMap(answer -> answer.group(name).stream()).toList();
-        var leading = accounts.stream().filter(GroupAccount::leads).max(Comparator.comparingLong(GroupAccount::term));
-        var believed = leading.or(() -> accounts.stream().max(Comparator.comparingLong(GroupAccount::end)))
+                answers.stream().flatMap(answer -> answer.shard(name).stream()).toList();
+        var leading = accounts.stream().filter(ShardReport::leads).max(Comparator.comparingLong(ShardReport::term));
+        var believed = leading.or(() -> accounts.stream().max(Comparator.comparingLong(ShardReport::end)))
                 .orElseThrow();
         boolean isUnasked = leading.isEmpty()
                 && believed.leader().isPresent()
@@ -192,13 +194,13 @@ record ClusterStatus(
         for (var row : believed.replicas()) {
             var own = answers.stream()
                     .filter(answer -> answer.node().node().equals(row.node()))
-                    .flatMap(answer -> answer.group(name).stream())
+                    .flatMap(answer -> answer.shard(name).stream())
                     .findFirst();
             // A follower knows how far it is itself, not how far the others are.
             boolean isKnown = own.isPresent() || !isUnasked;
             if (isKnown && !row.role().equals(NO_REPLICA)) replicas.add(replica(row, own));
         }
-        return new Group(
+        return new Shard(
                 name,
                 believed.mode(),
                 believed.term(),
@@ -210,13 +212,13 @@ record ClusterStatus(
     }
 
     /// `own` is what the replica's node says of the group itself.
-    private static Replica replica(ReplicaAccount row, Optional<GroupAccount> own) {
+    private static Replica replica(ReplicaReport row, Optional<ShardReport> own) {
         return new Replica(
                 row.node(),
                 own.isPresent(),
-                own.map(GroupAccount::role).orElse(row.role()),
+                own.map(ShardReport::role).orElse(row.role()),
                 !row.role().equals("learner"),
-                own.map(GroupAccount::term).orElse(0L),
+                own.map(ShardReport::term).orElse(0L),
                 row.end().orElse(0L),
                 row.flushed().orElse(0L),
                 row.lagBytes().orElse(0L),
@@ -226,10 +228,10 @@ record ClusterStatus(
     }
 
     /// The group that was named, or the only one.
-    Group requireGroup(Optional<String> wanted) throws Failure {
-        if (wanted.isEmpty() && groups.size() == 1) return groups.getFirst();
-        for (var group : groups) if (wanted.isPresent() && group.group().equals(wanted.get())) return group;
-        var names = groups.stream().map(Group::group).toList();
+    Shard requireShard(Optional<String> wanted) throws Failure {
+        if (wanted.isEmpty() && shards.size() == 1) return shards.getFirst();
+        for (var shard : shards) if (wanted.isPresent() && shard.brokerName().equals(wanted.get())) return shard;
+        var names = shards.stream().map(Shard::brokerName).toList();
         throw new Failure(
                 ExitCode.USAGE,
                 wanted.map(name -> "broker name '" + name + "' does not exist; the cluster has " + names)
@@ -241,16 +243,17 @@ record ClusterStatus(
     /// nodes' processes.
     String toText() {
         var text = new StringBuilder();
-        if (!groups.isEmpty()) text.append(matrix()).append('\n');
-        for (var group : groups) {
-            if (group.replicas().isEmpty()) text.append(group.group() + ": no node with a replica was queried\n");
-            else text.append(sentence(group)).append('\n').append(table(group));
+        if (!shards.isEmpty()) text.append(matrix()).append('\n');
+        for (var shard : shards) {
+            if (shard.replicas().isEmpty()) text.append(shard.brokerName() + ": no node with a replica was queried\n");
+            else text.append(sentence(shard)).append('\n').append(table(shard));
             text.append('\n');
         }
         text.append(nodeTable());
         var alive = unasked.stream().filter(node -> !isDown(node)).toList();
         if (!alive.isEmpty())
-            text.append("not queried: " + String.join(", ", alive) + "; list all nodes with --cluster URL,URL, or specify a user with TRIJET_CREDENTIALS\n");
+            text.append("not queried: " + String.join(", ", alive)
+                    + "; list all nodes with --cluster URL,URL, or specify a user with TRIJET_CREDENTIALS\n");
         // A node that is a zone by itself can fail without data loss, but not without rejected sends.
         boolean isOverruled = tolerance.mayFail() > 0 && !zones.stopsSends().isEmpty();
         if (!tolerance.toText().isEmpty() && !isOverruled)
@@ -267,8 +270,8 @@ record ClusterStatus(
 
     /// As the nodes that answer see it.
     private boolean isDown(String node) {
-        return groups.stream()
-                .flatMap(group -> group.replicas().stream())
+        return shards.stream()
+                .flatMap(shard -> shard.replicas().stream())
                 .anyMatch(replica ->
                         replica.node().equals(node) && replica.state().equals("DOWN"));
     }
@@ -304,23 +307,23 @@ record ClusterStatus(
         var members = members();
         for (var node : members) header.add(node.node());
         var table = new TextTable(header.toArray(String[]::new));
-        for (var group : groups) {
+        for (var shard : shards) {
             var row = new ArrayList<Object>();
-            row.add(group.group());
-            row.add(group.leader().isEmpty() ? "-" : group.leader());
-            for (var node : members) row.add(isUnknown(group, node.node()) ? "?" : cell(group, node.node()));
+            row.add(shard.brokerName());
+            row.add(shard.leader().isEmpty() ? "-" : shard.leader());
+            for (var node : members) row.add(isUnknown(shard, node.node()) ? "?" : cell(shard, node.node()));
             table.row(row.toArray());
         }
         return table;
     }
 
     /// Only the leader knows all replicas.
-    private boolean isUnknown(Group group, String node) {
-        return unasked.contains(node) && unasked.contains(group.leader());
+    private boolean isUnknown(Shard shard, String node) {
+        return unasked.contains(node) && unasked.contains(shard.leader());
     }
 
-    private static String cell(Group group, String node) {
-        for (var replica : group.replicas()) {
+    private static String cell(Shard shard, String node) {
+        for (var replica : shard.replicas()) {
             if (!replica.node().equals(node)) continue;
             if (!replica.answers()) return "no answer";
             if (replica.role().equals(NO_REPLICA)) return "-";
@@ -330,23 +333,23 @@ record ClusterStatus(
         return "-";
     }
 
-    private static String howToLead(Group group) {
-        return group.mode().equals("raft")
+    private static String howToLead(Shard shard) {
+        return shard.mode().equals("raft")
                 ? "the nodes elect a leader as soon as a majority of them can reach each other"
                 : "choose a leader with trijet promote NODE";
     }
 
-    private static String sentence(Group group) {
-        var standing = group.leader().isEmpty()
-                ? "no leader: sends wait, and reads continue on nodes that accept clients; " + howToLead(group)
-                : group.leader() + " is the leader in term " + group.term();
-        return group.group() + " (" + group.mode() + "): " + standing + ", safe up to " + group.safeEnd() + " of "
-                + group.end();
+    private static String sentence(Shard shard) {
+        var standing = shard.leader().isEmpty()
+                ? "no leader: sends wait, and reads continue on nodes that accept clients; " + howToLead(shard)
+                : shard.leader() + " is the leader in term " + shard.term();
+        return shard.brokerName() + " (" + shard.mode() + "): " + standing + ", safe up to " + shard.safeEnd() + " of "
+                + shard.end();
     }
 
-    private static TextTable table(Group group) {
+    private static TextTable table(Shard shard) {
         var table = new TextTable("REPLICA", "ROLE", "STATE", "END", "FLUSHED", "LAG BYTES", "IN SYNC", "REASON");
-        for (var replica : group.replicas()) {
+        for (var replica : shard.replicas()) {
             table.row(
                     replica.node(),
                     replica.role(),

@@ -43,7 +43,7 @@ final class Confirmation {
         if (warnings.isEmpty() || isGiven || terminal.isEmpty()) return;
         var answer = terminal.get().apply("Continue? [y/N] ");
         if (!YES.contains(answer.strip().toLowerCase(Locale.ROOT)))
-            throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes skips the confirmation");
+            throw new Failure(ExitCode.REJECTED, "nothing was changed", "--yes skips the confirmation");
     }
 
     /// Prints the warnings of a command that changes nothing.

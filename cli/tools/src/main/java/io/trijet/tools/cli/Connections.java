@@ -39,7 +39,7 @@ public final class Connections extends ClusterOptions {
     private boolean isChecked;
 
     public Connections() {
-        this(System.getenv(), NodeFile.USUAL);
+        this(System.getenv(), LocalNodeFile.USUAL);
     }
 
     Connections(Map<String, String> environment, Path usualFile) {
@@ -154,7 +154,7 @@ public final class Connections extends ClusterOptions {
 
     /// The configuration of this machine's node, for a command that works on its data directory. Fails if an address
     /// was given that may be another cluster's.
-    Optional<NodeFile> ownFile() throws Failure {
+    Optional<LocalNodeFile> ownFile() throws Failure {
         var file = file();
         if (file.isEmpty() || hasFileOption()) return file;
         var own = file.get().addresses();
@@ -164,7 +164,8 @@ public final class Connections extends ClusterOptions {
         if (isOwn) return file;
         throw new Failure(
                 ExitCode.USAGE,
-                "this command works on the data directory of this" + " machine's node, but another address was specified",
+                "this command works on the data directory of this"
+                        + " machine's node, but another address was specified",
                 "run it on a node of that cluster, or confirm this one with -c "
                         + file.get().path());
     }
@@ -219,10 +220,14 @@ public final class Connections extends ClusterOptions {
                 addresses.add(address);
             } catch (IllegalArgumentException e) {
                 throw new Failure(
-                        ExitCode.USAGE, "name server '" + entry + "' is not a valid host:port", "--namesrv 127.0.0.1:9876", e);
+                        ExitCode.USAGE,
+                        "name server '" + entry + "' is not a valid host:port",
+                        "--namesrv 127.0.0.1:9876",
+                        e);
             }
         }
-        if (addresses.isEmpty()) throw new Failure(ExitCode.USAGE, "no name server specified", "--namesrv 127.0.0.1:9876");
+        if (addresses.isEmpty())
+            throw new Failure(ExitCode.USAGE, "no name server specified", "--namesrv 127.0.0.1:9876");
         return addresses;
     }
 }

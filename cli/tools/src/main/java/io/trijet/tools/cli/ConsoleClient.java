@@ -24,7 +24,7 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
             for (var node : nodes.all(nodes.lab()))
                 if (Nodes.status(node.http()).isPresent()) return new ConsoleClient(new HttpApi(node.http()));
         } catch (Failure e) {
-            if (e.code() != ExitCode.REFUSED) throw e;
+            if (e.code() != ExitCode.REJECTED) throw e;
             return ofTeam(context).orElseThrow(() -> e);
         }
         throw new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows why");

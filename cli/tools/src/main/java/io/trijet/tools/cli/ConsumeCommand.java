@@ -98,7 +98,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             subscribe(consumer, name);
             consumer.start();
             long seen = readAll(consumer).count();
-            context.output.tell("read " + seen + " messages");
+            context.output.report("read " + seen + " messages");
             if (count == 0 || seen < count) warnOfLeaderless(nameServers);
             return count > 0 && seen < count ? ExitCode.NO : ExitCode.DONE;
         } catch (MQClientException | IllegalStateException e) {
@@ -113,7 +113,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         try {
             consumer.subscribe(name, tags);
         } catch (MQClientException e) {
-            throw new Failure(ExitCode.USAGE, "--tags '" + tags + "' is not a valid filter", "use 'A||B', or '*' for all", e);
+            throw new Failure(
+                    ExitCode.USAGE, "--tags '" + tags + "' is not a valid filter", "use 'A||B', or '*' for all", e);
         }
     }
 
@@ -121,7 +122,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     private void warnOfLeaderless(String nameServers) throws Failure {
         var leaderless = Connections.admin(nameServers).leaderless();
         if (!leaderless.isEmpty())
-            context.output.tell("warning: no leader for " + String.join(", ", leaderless) + ", so more messages may be waiting");
+            context.output.report(
+                    "warning: no leader for " + String.join(", ", leaderless) + ", so more messages may be waiting");
     }
 
     /// Those that take a connection now. At its start the client asks one at random, and gives up if that is down.

@@ -43,7 +43,10 @@ record CredentialsFile(Path place, Path fresh) {
             return new CredentialsFile(place, fresh);
         } catch (IOException e) {
             throw new Failure(
-                    ExitCode.USAGE, fresh + " cannot be written, so nothing was changed: " + e, "choose another file", e);
+                    ExitCode.USAGE,
+                    fresh + " cannot be written, so nothing was changed: " + e,
+                    "choose another file",
+                    e);
         }
     }
 
@@ -74,7 +77,8 @@ record CredentialsFile(Path place, Path fresh) {
         try {
             Files.deleteIfExists(fresh);
         } catch (IOException e) {
-            throw new Failure(ExitCode.INTERNAL, fresh + " contains a secret that is not in effect", "delete it: " + e, e);
+            throw new Failure(
+                    ExitCode.INTERNAL, fresh + " contains a secret that is not in effect", "delete it: " + e, e);
         }
     }
 }

@@ -32,7 +32,8 @@ final class DescribeTopicCommand implements Callable<Integer> {
 
     private static String text(TopicPage page) {
         var row = page.topic();
-        var text = new StringBuilder("topic " + row.topic() + ": " + row.messages() + " messages retained, " + row.writeQueues() + " queues on each broker name\n");
+        var text = new StringBuilder("topic " + row.topic() + ": " + row.messages() + " messages retained, "
+                + row.writeQueues() + " queues on each broker name\n");
         page.attributes()
                 .forEach((name, value) ->
                         text.append(name).append(" = ").append(value).append('\n'));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.tools.cli.ClusterStatus.Group;
 import io.trijet.tools.cli.ClusterStatus.Replica;
+import io.trijet.tools.cli.ClusterStatus.Shard;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -12,33 +12,33 @@ record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> enda
     private static final FailureTolerance NONE = new FailureTolerance(0, List.of(), List.of());
 
     /// `isKnown`: the leader of every group has answered.
-    static FailureTolerance of(List<Group> groups, boolean isKnown) {
+    static FailureTolerance of(List<Shard> shards, boolean isKnown) {
         if (!isKnown) return NONE;
-        int least = Integer.MAX_VALUE;
+        int min = Integer.MAX_VALUE;
         var needed = new TreeSet<String>();
         var endangered = new TreeSet<String>();
-        for (var group : groups) {
-            int spare = spare(group);
-            least = Math.min(least, Math.max(0, spare));
+        for (var shard : shards) {
+            int spare = spare(shard);
+            min = Math.min(min, Math.max(0, spare));
             if (spare > 0) continue;
-            endangered.add(group.group());
-            voters(group).stream()
+            endangered.add(shard.brokerName());
+            voters(shard).stream()
                     .filter(FailureTolerance::counts)
                     .map(Replica::node)
                     .forEach(needed::add);
         }
-        return new FailureTolerance(least, List.copyOf(needed), List.copyOf(endangered));
+        return new FailureTolerance(min, List.copyOf(needed), List.copyOf(endangered));
     }
 
     /// Those in sync beyond the majority.
-    private static int spare(Group group) {
-        var voters = voters(group);
+    private static int spare(Shard shard) {
+        var voters = voters(shard);
         long inSync = voters.stream().filter(FailureTolerance::counts).count();
         return (int) inSync - (voters.size() / 2 + 1);
     }
 
-    static List<Replica> voters(Group group) {
-        return group.replicas().stream().filter(Replica::voter).toList();
+    static List<Replica> voters(Shard shard) {
+        return shard.replicas().stream().filter(Replica::voter).toList();
     }
 
     static boolean counts(Replica voter) {
@@ -47,9 +47,13 @@ record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> enda
 
     /// For people; empty where nothing can be said.
     String toText() {
-        if (mayFail > 0) return mayFail == 1 ? "the cluster can tolerate the failure of any one node" : "the cluster can tolerate the failure of any " + mayFail + " nodes";
+        if (mayFail > 0)
+            return mayFail == 1
+                    ? "the cluster can tolerate the failure of any one node"
+                    : "the cluster can tolerate the failure of any " + mayFail + " nodes";
         return mustNotFail.isEmpty()
                 ? ""
-                : String.join(", ", mustNotFail) + " must not fail now: " + String.join(", ", endangered) + " would become unavailable";
+                : String.join(", ", mustNotFail) + " must not fail now: " + String.join(", ", endangered)
+                        + " would become unavailable";
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.api.answer.ConsolePages;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
@@ -65,16 +66,16 @@ public final class GroupCommand {
         @Option(
                 names = "--max-retries",
                 paramLabel = "COUNT",
-                description =
-                        "how often a failed message is retried before it is dead-lettered;" + " push consumers of the remoting protocol use their own maxReconsumeTimes")
+                description = "how often a failed message is retried before it is dead-lettered;"
+                        + " push consumers of the remoting protocol use their own maxReconsumeTimes")
         private @Nullable Integer maxRetries;
 
         @Option(
                 names = "--retry-delays",
                 paramLabel = "TIME",
                 split = ",",
-                description =
-                        "the delay before each retry, such as 1s,10s,5m;" + " the last one is repeated; 'default' uses the cluster's delays")
+                description = "the delay before each retry, such as 1s,10s,5m;"
+                        + " the last one is repeated; 'default' uses the cluster's delays")
         private List<String> delays = new ArrayList<>();
 
         boolean isEmpty() {
@@ -95,8 +96,8 @@ public final class GroupCommand {
     }
 
     @Command(
-            description =
-                    "Creates a group with default settings. With options," + " an existing group is updated and keeps its other settings.")
+            description = "Creates a group with default settings. With options,"
+                    + " an existing group is updated and keeps its other settings.")
     int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
             throws Failure {
         var fresh = options.changed(GroupConfig.named(group));
@@ -117,8 +118,8 @@ public final class GroupCommand {
     }
 
     @Command(
-            description =
-                    "Shows why a group is lagging: the cause, rates," + " clients with their subscriptions, and the owner of each queue.")
+            description = "Shows why a group is lagging: the cause, rates,"
+                    + " clients with their subscriptions, and the owner of each queue.")
     int describe(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         var page = ConsoleClient.get(context, "consumer", Map.of("name", group), ConsolePages.ConsumerPage.class);
@@ -126,7 +127,9 @@ public final class GroupCommand {
         return ExitCode.DONE;
     }
 
-    @Command(description = "Stops deliveries to a group. Its consumers stay connected," + " and finish the messages that they already have.")
+    @Command(
+            description = "Stops deliveries to a group. Its consumers stay connected,"
+                    + " and finish the messages that they already have.")
     int pause(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         return setPaused(context, group, true);
@@ -149,7 +152,13 @@ public final class GroupCommand {
 
     /// One queue of a group, as it is shown.
     record QueueRow(
-            String topic, String group, int queue, long brokerOffset, long consumerOffset, long lag, long last) {}
+            String topic,
+            @JsonProperty("group") String brokerName,
+            int queue,
+            long brokerOffset,
+            long consumerOffset,
+            long lag,
+            long last) {}
 
     @Command(description = "Shows a group's offsets and lag for each queue.")
     int status(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
@@ -159,7 +168,7 @@ public final class GroupCommand {
                 && admin.groups().stream().noneMatch(known -> known.name().equals(group)))
             throw new Failure(ExitCode.NO, "unknown consumer group " + group, "trijet group list");
         if (admin.broadcasts(group)) {
-            context.output.tell("group " + group + " is in broadcast mode: only its clients know their offsets");
+            context.output.report("group " + group + " is in broadcast mode: only its clients know their offsets");
             queues.clear();
         }
         var rows = queues.entrySet().stream()
@@ -177,7 +186,7 @@ public final class GroupCommand {
                 List.of("TOPIC", "BROKER", "QUEUE", "BROKER OFFSET", "CONSUMER OFFSET", "LAG", "LAST"),
                 (table, row) -> table.row(
                         row.topic(),
-                        row.group(),
+                        row.brokerName(),
                         row.queue(),
                         row.brokerOffset(),
                         row.consumerOffset(),

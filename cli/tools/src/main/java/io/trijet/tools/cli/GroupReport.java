@@ -77,7 +77,7 @@ record GroupReport(ConsumerPage page, long nowMillis) {
     private void queue(TextTable table, ConsumedQueue queue) {
         table.row(
                 queue.topic(),
-                queue.group(),
+                queue.brokerName(),
                 queue.queue(),
                 queue.next(),
                 queue.end(),

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "history",
         header = "Show past rates, latency, lag and events",
-        description =
-                "Shows rates, commit latency and lag for up to the last day," + " and events: leader changes, nodes, and who changed what.")
+        description = "Shows rates, commit latency and lag for up to the last day,"
+                + " and events: leader changes, nodes, and who changed what.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final int MAX_ROWS = 12;
 

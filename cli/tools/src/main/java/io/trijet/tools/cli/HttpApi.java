@@ -77,7 +77,7 @@ public final class HttpApi implements AutoCloseable {
             var response = client.follow(uri, patience);
             if (response.statusCode() / 100 == 2) return response.body();
             try (var body = response.body()) {
-                throw refusal(response.statusCode(), body.readAllBytes());
+                throw rejection(response.statusCode(), body.readAllBytes());
             }
         });
     }
@@ -90,7 +90,8 @@ public final class HttpApi implements AutoCloseable {
         var hint = "for example --url http://127.0.0.1:8070";
         var uri = Failure.checked(() -> URI.create(base + path), hint);
         boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-        if (!isHttp || uri.getHost() == null) throw new Failure(ExitCode.USAGE, "'" + base + "' is not a valid URL", hint);
+        if (!isHttp || uri.getHost() == null)
+            throw new Failure(ExitCode.USAGE, "'" + base + "' is not a valid URL", hint);
         return uri;
     }
 
@@ -100,7 +101,7 @@ public final class HttpApi implements AutoCloseable {
         } catch (HttpTimeoutException e) {
             throw new Failure(ExitCode.TRY_AGAIN, String.valueOf(e.getMessage()), "try again", e);
         } catch (TlsFailure e) {
-            throw new Failure(ExitCode.REFUSED, String.valueOf(e.getMessage()), e.remedy(), e);
+            throw new Failure(ExitCode.REJECTED, String.valueOf(e.getMessage()), e.remedy(), e);
         } catch (IOException e) {
             throw new Failure(
                     ExitCode.UNREACHABLE,
@@ -111,23 +112,24 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private static JsonNode json(ApiAnswer answer) throws Failure {
-        if (!answer.isOk()) throw refusal(answer.status(), answer.body());
+        if (!answer.isOk()) throw rejection(answer.status(), answer.body());
         try {
             return answer.json();
         } catch (IOException e) {
-            throw new Failure(ExitCode.INTERNAL, answer.url() + " did not respond with JSON", "is it a Trijet server?", e);
+            throw new Failure(
+                    ExitCode.INTERNAL, answer.url() + " did not respond with JSON", "is it a Trijet server?", e);
         }
     }
 
-    static Failure refusal(int status, byte[] body) {
-        var why = ApiAnswer.refusal(status, body);
+    static Failure rejection(int status, byte[] body) {
+        var why = ApiAnswer.rejection(status, body);
         return new Failure(codeFor(status), why.detail(), why.hint());
     }
 
     private static int codeFor(int status) {
         return switch (status) {
             case 400, 404 -> ExitCode.USAGE;
-            case 401, 403, 409 -> ExitCode.REFUSED;
+            case 401, 403, 409 -> ExitCode.REJECTED;
             case 429, 503, 504 -> ExitCode.TRY_AGAIN;
             default -> ExitCode.INTERNAL;
         };

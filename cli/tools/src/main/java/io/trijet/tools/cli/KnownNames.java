@@ -5,7 +5,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.ResourcePattern;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
-import io.trijet.tools.wire.Refusal;
+import io.trijet.tools.wire.ErrorResponse;
 import io.trijet.tools.wire.UserAdmin;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ final class KnownNames {
             var _ = cluster.route(topic);
             return false;
         } catch (Failure e) {
-            return e instanceof Refusal refusal && refusal.responseCode() == ResponseCode.TOPIC_NOT_EXIST;
+            return e instanceof ErrorResponse rejection && rejection.responseCode() == ResponseCode.TOPIC_NOT_EXIST;
         }
     }
 
@@ -50,7 +50,7 @@ final class KnownNames {
     /// Says on the standard error if the topic does not exist.
     static void explainTopic(CommandContext context, String topic) {
         try {
-            if (lacksTopic(context.admin(), topic)) context.output.tell("trijet: topic " + topic + " does not exist");
+            if (lacksTopic(context.admin(), topic)) context.output.report("trijet: topic " + topic + " does not exist");
         } catch (Failure _) {
             // No name server was found: the result stands without an explanation.
         }
@@ -61,7 +61,7 @@ final class KnownNames {
         try {
             if (context.admin().groups().stream()
                     .noneMatch(known -> known.name().equals(group)))
-                context.output.tell("trijet: consumer group " + group + " does not exist");
+                context.output.report("trijet: consumer group " + group + " does not exist");
         } catch (Failure _) {
             // As above.
         }

@@ -81,7 +81,10 @@ public final class LabAddress {
             return Optional.of(Files.readString(file).strip());
         } catch (IOException e) {
             throw new Failure(
-                    ExitCode.USAGE, "the token cannot be read from " + file, "specify the file that is the lab's --token-file", e);
+                    ExitCode.USAGE,
+                    "the token cannot be read from " + file,
+                    "specify the file that is the lab's --token-file",
+                    e);
         }
     }
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.api.answer.ChangeAnswers.Handover;
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
@@ -23,9 +24,10 @@ public final class LeaderCommand {
     private static final String BROKER_NAME = "the broker name (default: the only one)";
 
     /// Result of the transfer.
-    record Outcome(String group, String from, String leader, long term, long elapsedMillis) {
+    record Outcome(
+            @JsonProperty("group") String brokerName, String from, String leader, long term, long elapsedMillis) {
         String toText() {
-            return leader + " is the leader of " + group + " in term " + term
+            return leader + " is the leader of " + brokerName + " in term " + term
                     + (from.equals(leader)
                             ? ", as before"
                             : ", transferred from " + from + " in " + elapsedMillis + " ms");
@@ -33,36 +35,37 @@ public final class LeaderCommand {
     }
 
     @Command(
-            description =
-                    "Transfers leadership of a broker name to NODE, once NODE has caught up." + " Exit code 77: rejected; the reason is printed.")
+            description = "Transfers leadership of a broker name to NODE, once NODE has caught up."
+                    + " Exit code 77: rejected; the reason is printed.")
     int transfer(
             @Mixin NodesContext context,
             @Option(
                             names = {"--broker-name", "--group"},
                             paramLabel = "NAME",
                             description = BROKER_NAME)
-                    Optional<String> group,
+                    Optional<String> brokerName,
             @Option(names = "--to", required = true, paramLabel = "NODE", description = "for example n1") String to)
             throws Failure, InterruptedException {
-        var outcome = transfer(context.nodes(), group, to);
+        var outcome = transfer(context.nodes(), brokerName, to);
         return context.done(outcome, outcome.toText());
     }
 
-    private static Outcome transfer(Nodes nodes, Optional<String> group, String to)
+    private static Outcome transfer(Nodes nodes, Optional<String> brokerName, String to)
             throws Failure, InterruptedException {
-        var wanted = nodes.status().requireGroup(group);
-        if (wanted.leader().equals(to)) return new Outcome(wanted.group(), to, to, wanted.term(), 0);
+        var wanted = nodes.status().requireShard(brokerName);
+        if (wanted.leader().equals(to)) return new Outcome(wanted.brokerName(), to, to, wanted.term(), 0);
         if (wanted.leader().isEmpty())
             throw new Failure(
                     ExitCode.TRY_AGAIN,
-                    "" + wanted.group() + " has no leader, so there is no leadership to transfer",
+                    "" + wanted.brokerName() + " has no leader, so there is no leadership to transfer",
                     "trijet status shows which nodes respond");
         long began = System.nanoTime();
-        var passing = nodes.toLeader(NodeAccount::featureLevel);
+        var passing = nodes.toLeader(ReplicationReport::featureLevel);
         try (var node = passing.isPresent() ? passing.get() : nodes.api(wanted.leader())) {
-            var answer = node.post("/v1/transfer", Map.of("group", wanted.group(), "to", to), Handover.class, PATIENCE);
+            var answer =
+                    node.post("/v1/transfer", Map.of("group", wanted.brokerName(), "to", to), Handover.class, PATIENCE);
             return new Outcome(
-                    wanted.group(),
+                    wanted.brokerName(),
                     wanted.leader(),
                     answer.leader(),
                     answer.term(),

@@ -42,7 +42,10 @@ public final class MessageCommand {
         @Option(names = "--key", description = "one of its keys")
         private Optional<String> key = Optional.empty();
 
-        @Option(names = "--since", paramLabel = "TIME", description = "stored at or after this time, such as 2026-01-31T12:00:00Z")
+        @Option(
+                names = "--since",
+                paramLabel = "TIME",
+                description = "stored at or after this time, such as 2026-01-31T12:00:00Z")
         private Optional<String> since = Optional.empty();
 
         private Map<String, String> query(String topic) throws Failure {
@@ -56,14 +59,17 @@ public final class MessageCommand {
                 return Long.toString(Instant.parse(time).toEpochMilli());
             } catch (DateTimeParseException e) {
                 throw new Failure(
-                        ExitCode.USAGE, "--since " + time + " is not a valid time", "for example 2026-01-31T12:00:00Z", e);
+                        ExitCode.USAGE,
+                        "--since " + time + " is not a valid time",
+                        "for example 2026-01-31T12:00:00Z",
+                        e);
             }
         }
     }
 
     @Command(
-            description =
-                    "Lists up to 20 messages of a topic: the newest," + " those with an id or a key, or those stored since a time.")
+            description = "Lists up to 20 messages of a topic: the newest,"
+                    + " those with an id or a key, or those stored since a time.")
     int find(@Mixin NodesContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
             throws Failure, InterruptedException {
         var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
@@ -71,7 +77,9 @@ public final class MessageCommand {
         return print(context, page);
     }
 
-    @Command(description = "Lists the newest dead letters of a consumer group: the messages that exhausted their retries.")
+    @Command(
+            description =
+                    "Lists the newest dead letters of a consumer group: the messages that exhausted their retries.")
     int dead(@Mixin NodesContext context, @Parameters(paramLabel = "GROUP") String group)
             throws Failure, InterruptedException {
         var page = get(context, "dead-letters", Map.of(CONSUMER, group));
@@ -81,7 +89,8 @@ public final class MessageCommand {
 
     @Command(
             description = {
-                "Redrives dead letters: only their consumer group" + " receives them again, with the retry count reset.",
+                "Redrives dead letters: only their consumer group"
+                        + " receives them again, with the retry count reset.",
                 "Without --id, redrives all that have never been redriven."
             })
     int again(

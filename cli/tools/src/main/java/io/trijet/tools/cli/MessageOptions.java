@@ -18,7 +18,10 @@ final class MessageOptions {
     @Option(names = "--tags", paramLabel = "TAG", description = "the tag, by which consumers can filter")
     private String tags = "";
 
-    @Option(names = "--keys", paramLabel = "KEYS", description = "keys by which the messages can be looked up, separated by spaces")
+    @Option(
+            names = "--keys",
+            paramLabel = "KEYS",
+            description = "keys by which the messages can be looked up, separated by spaces")
     private String keys = "";
 
     @Option(
@@ -54,7 +57,9 @@ final class MessageOptions {
     void check() throws Failure {
         if (messageGroup.isPresent() && delay.isPresent())
             throw new Failure(
-                    ExitCode.USAGE, "a message cannot be both delayed and ordered", "specify --message-group or --delay");
+                    ExitCode.USAGE,
+                    "a message cannot be both delayed and ordered",
+                    "specify --message-group or --delay");
         if (messageGroup.isPresent() && !isText(messageGroup.get()))
             throw new Failure(ExitCode.USAGE, "--message-group is empty, or contains a separator character", "");
         for (var property : properties.entrySet()) {

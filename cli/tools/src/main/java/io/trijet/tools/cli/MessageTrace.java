@@ -3,9 +3,9 @@ package io.trijet.tools.cli;
 
 import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage.FoundMessage;
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.api.answer.NodeAccount.ReplicaAccount;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ReplicaReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.text.TextTable;
 import java.util.Comparator;
@@ -18,29 +18,28 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
     /// The message on one node.
     record Copy(String node, String role, String state) {
         /// `account` is the node's own, and `leader` what the broker name's leader says; either may not answer.
-        static Copy of(
-                String node, Optional<GroupAccount> account, Optional<GroupAccount> leader, FoundMessage message) {
+        static Copy of(String node, Optional<ShardReport> account, Optional<ShardReport> leader, FoundMessage message) {
             long position = MessageId.parse(message.id()).position();
-            var told = leader.flatMap(group -> group.replica(node));
+            var reported = leader.flatMap(shard -> shard.replica(node));
             return new Copy(
                     node,
-                    account.map(GroupAccount::role)
-                            .or(() -> told.map(ReplicaAccount::role))
+                    account.map(ShardReport::role)
+                            .or(() -> reported.map(ReplicaReport::role))
                             .orElse("-"),
-                    account.map(own -> isKeptElsewhere(own, position, leader, told)
+                    account.map(own -> isKeptElsewhere(own, position, leader, reported)
                                     ? "kept on other nodes"
                                     : state(own, position, leader))
-                            .orElseGet(() -> heard(told, position)));
+                            .orElseGet(() -> heard(reported, position)));
         }
 
         /// Not every node has a replica of each broker name; the leader knows which do.
         private static boolean isKeptElsewhere(
-                GroupAccount own, long position, Optional<GroupAccount> leader, Optional<ReplicaAccount> told) {
-            return position >= own.end() && leader.isPresent() && told.isEmpty();
+                ShardReport own, long position, Optional<ShardReport> leader, Optional<ReplicaReport> reported) {
+            return position >= own.end() && leader.isPresent() && reported.isEmpty();
         }
 
         /// A message that was found although the leader's log begins after it is kept besides the log.
-        private static String state(GroupAccount own, long position, Optional<GroupAccount> leader) {
+        private static String state(ShardReport own, long position, Optional<ShardReport> leader) {
             for (var damage : own.damage())
                 if (damage.position() <= position && position < damage.until()) return "damaged: " + damage.remedy();
             if (position < own.start())
@@ -51,8 +50,8 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
             return position < own.end() ? "not yet on its disk" : "not there yet";
         }
 
-        private static String heard(Optional<ReplicaAccount> told, long position) {
-            boolean isOnDisk = told.flatMap(ReplicaAccount::flushed)
+        private static String heard(Optional<ReplicaReport> reported, long position) {
+            boolean isOnDisk = reported.flatMap(ReplicaReport::flushed)
                     .filter(end -> position < end)
                     .isPresent();
             return isOnDisk ? "on its disk, as the leader knows; does not answer" : "does not answer";
@@ -60,19 +59,19 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
     }
 
     /// `accounts` are those of the nodes that answered, in any order.
-    static Optional<GroupAccount> leader(List<NodeAccount> accounts, String group) {
+    static Optional<ShardReport> leader(List<ReplicationReport> accounts, String brokerName) {
         return accounts.stream()
-                .flatMap(account -> account.group(group).stream())
-                .filter(GroupAccount::leads)
-                .max(Comparator.comparingLong(GroupAccount::term));
+                .flatMap(account -> account.shard(brokerName).stream())
+                .filter(ShardReport::leads)
+                .max(Comparator.comparingLong(ShardReport::term));
     }
 
     /// Whether any node knows that it is safe.
-    static boolean isSafe(List<NodeAccount> accounts, FoundMessage message) {
+    static boolean isSafe(List<ReplicationReport> accounts, FoundMessage message) {
         long position = MessageId.parse(message.id()).position();
         return accounts.stream()
-                .flatMap(account -> account.group(message.group()).stream())
-                .anyMatch(group -> position < group.safeEnd());
+                .flatMap(account -> account.shard(message.brokerName()).stream())
+                .anyMatch(shard -> position < shard.safeEnd());
     }
 
     String toText() {
@@ -86,7 +85,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
         text.append("\nstored  ")
                 .append(CommandContext.time(message.storedAtMillis()))
                 .append(" in ")
-                .append(message.group())
+                .append(message.brokerName())
                 .append(", queue ")
                 .append(message.queue())
                 .append(", offset ")

@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
         header = "Copy topics to another cluster, until stopped",
         description = {
             "Copies messages and consumer group offsets from a" + " running cluster to another, until it is stopped.",
-            "Either cluster may be Trijet or RocketMQ. Two mirrors may run in" + " opposite directions: a mirrored message is never copied back.",
+            "Either cluster may be Trijet or RocketMQ. Two mirrors may run in"
+                    + " opposite directions: a mirrored message is never copied back.",
             "After a restart the mirror resumes where it stopped. docs/mirror.md has the details."
         })
 public final class MirrorCommand implements Callable<Integer> {
@@ -140,29 +141,30 @@ public final class MirrorCommand implements Callable<Integer> {
                             ? String.format(Locale.ROOT, "%,d wait", waiting)
                             : "backlog unknown in " + unknownQueues + " queues",
                     behindSeconds);
-            if (gone > 0) text += String.format(Locale.ROOT, ", %,d deleted at the source before they were copied", gone);
+            if (gone > 0)
+                text += String.format(Locale.ROOT, ", %,d deleted at the source before they were copied", gone);
             return troubles.isEmpty() ? text : text + "\n  " + String.join("\n  ", troubles);
         }
     }
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        var wish = Failure.checked(
-                () -> new Mirror.Wish(name, topics, groups, bytesPerSecond, Units.duration(interval)),
+        var options = Failure.checked(
+                () -> new Mirror.Options(name, topics, groups, bytesPerSecond, Units.duration(interval)),
                 "trijet mirror --help explains the options");
         var source = cluster(from, fromUser);
         var destination = cluster(to, toUser);
         requireTwo(source, destination);
         try (var runtime = new MirrorRuntime()) {
-            var telling = new Telling();
+            var reporting = new ProgressPrinter();
             var mirror = new Mirror(
-                    wish,
+                    options,
                     runtime.site(source.nameServers(), source.caller()),
                     runtime.site(destination.nameServers(), destination.caller()),
                     runtime,
-                    telling);
+                    reporting);
             runtime.start(once ? mirror::runOnce : mirror::run).get();
-            requireNamed(telling.topics);
+            requireNamed(reporting.topics);
             return ExitCode.DONE;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SiteException known) throw failure(known);
@@ -181,7 +183,9 @@ public final class MirrorCommand implements Callable<Integer> {
         }
         if (isOne)
             throw new Failure(
-                    ExitCode.USAGE, "--from and --to are the same cluster", "specify the name servers of the other site");
+                    ExitCode.USAGE,
+                    "--from and --to are the same cluster",
+                    "specify the name servers of the other site");
     }
 
     /// Exit code 0 is an operator's signal to switch over, so a misspelt topic must not produce it.
@@ -208,40 +212,40 @@ public final class MirrorCommand implements Callable<Integer> {
             case BUSY -> new Failure(ExitCode.TRY_AGAIN, cause.why(), "try again in a moment", cause);
             case FORBIDDEN ->
                 new Failure(
-                        ExitCode.REFUSED,
+                        ExitCode.REJECTED,
                         cause.why(),
                         "specify authorized users with --from-user-file and --to-user-file",
                         cause);
             case NOT_FOUND, REFUSED ->
-                new Failure(ExitCode.REFUSED, cause.why(), "fix that, or remove it from --topics or --groups", cause);
+                new Failure(ExitCode.REJECTED, cause.why(), "fix that, or remove it from --topics or --groups", cause);
         };
     }
 
-    private final class Telling implements Mirror.Listener {
+    private final class ProgressPrinter implements Mirror.Listener {
         /// Of the last report.
         private volatile Set<String> topics = Set.of();
 
         @Override
         public void note(String text) {
-            output.tell(text);
+            output.report(text);
         }
 
         @Override
         public void report(long askedNanos, List<QueueStatus> queues) {
             topics = queues.stream().map(QueueStatus::topic).collect(Collectors.toSet());
-            tell(queues);
+            print(queues);
         }
     }
 
-    private void tell(List<QueueStatus> queues) {
+    private void print(List<QueueStatus> queues) {
         var progress = Progress.of(queues);
         if (output.isJson()) output.line(progress);
-        else output.tell(progress.toText());
+        else output.report(progress.toText());
         if (metrics.isEmpty()) return;
         try {
             new MirrorMetrics(metrics.get(), name).write(queues);
         } catch (IOException e) {
-            output.tell("trijet: " + metrics.get() + " cannot be written: " + e.getMessage());
+            output.report("trijet: " + metrics.get() + " cannot be written: " + e.getMessage());
         }
     }
 

@@ -17,7 +17,8 @@ record NewNode(String name, Optional<String> address) {
         if (at < 0) return new NewNode(text, Optional.empty());
         var address = text.substring(at + 1);
         if (at == 0 || address.isEmpty())
-            throw new Failure(ExitCode.USAGE, "'" + text + "' is not a valid node", "use for example mq4@10.0.0.4:10912");
+            throw new Failure(
+                    ExitCode.USAGE, "'" + text + "' is not a valid node", "use for example mq4@10.0.0.4:10912");
         boolean hasPort = address.lastIndexOf(':') > address.lastIndexOf(']');
         return new NewNode(text.substring(0, at), Optional.of(hasPort ? address : address + ":" + USUAL_PORT));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
@@ -22,10 +23,13 @@ import picocli.CommandLine.Parameters;
 public final class NodeActions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration MAX_LINGER = Duration.ofMinutes(2);
-    private static final String LINGER = "the maximum time to wait for clients, which poll their routes" + " every 30 s, to move to other nodes (up to 120s; default: 35s)";
+    private static final String LINGER = "the maximum time to wait for clients, which poll their routes"
+            + " every 30 s, to move to other nodes (up to 120s; default: 35s)";
 
     private static final String NEW = "for example mq4@10.0.0.4:10912 mq5@10.0.0.5:10912";
-    private static final String COPIES = "the replication factor of each broker name: 3, 5, 7 or all; 3 tolerates one failure," + " 5 two (default: 3 for a cluster of up to three nodes, otherwise unchanged)";
+    private static final String COPIES =
+            "the replication factor of each broker name: 3, 5, 7 or all; 3 tolerates one failure,"
+                    + " 5 two (default: 3 for a cluster of up to three nodes, otherwise unchanged)";
     private static final String ANY = "for example mq4 mq5; they may be dead";
     private static final String OWN = "for example n1 (default: this machine's node, if there is only one)";
 
@@ -33,14 +37,15 @@ public final class NodeActions {
     /// each now (empty: nobody yet).
     record Outcome(String node, boolean drained, List<Moved> led) {}
 
-    record Moved(String group, String leader) {}
+    record Moved(@JsonProperty("group") String brokerName, String leader) {}
 
     record Confirmed(String node, boolean confirmed) {}
 
     @Command(
             description = {
                 "Prepares a node to be stopped.",
-                "The node transfers its leadership and waits until clients have moved to the other nodes" + " (mode raft), finishes its requests, and accepts no new ones until it is restarted."
+                "The node transfers its leadership and waits until clients have moved to the other nodes"
+                        + " (mode raft), finishes its requests, and accepts no new ones until it is restarted."
             })
     int drain(
             @Mixin NodesContext context,
@@ -56,22 +61,23 @@ public final class NodeActions {
         requireLinger(linger);
         var nodes = context.nodes();
         var node = named.isPresent() ? named.get() : OwnNode.among(nodes.named(nodes.lab()));
-        var led = nodes.status().groups().stream()
-                .filter(group -> group.leader().equals(node))
-                .map(ClusterStatus.Group::group)
+        var led = nodes.status().shards().stream()
+                .filter(shard -> shard.leader().equals(node))
+                .map(ClusterStatus.Shard::brokerName)
                 .toList();
         try (var api = nodes.api(node)) {
-            context.output.tell(
-                    "draining " + node + ": it transfers leadership to nodes that can take it, and clients have " + linger.toSeconds() + " s to move to other nodes ...");
+            context.output.report(
+                    "draining " + node + ": it transfers leadership to nodes that can take it, and clients have "
+                            + linger.toSeconds() + " s to move to other nodes ...");
             api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), PATIENCE.plus(linger));
         }
-        var moved = nodes.status().groups().stream()
-                .filter(group -> led.contains(group.group()))
-                .map(group -> new Moved(group.group(), group.leader().equals(node) ? "" : group.leader()))
+        var moved = nodes.status().shards().stream()
+                .filter(shard -> led.contains(shard.brokerName()))
+                .map(shard -> new Moved(shard.brokerName(), shard.leader().equals(node) ? "" : shard.leader()))
                 .toList();
         var text = new StringBuilder(node + " is drained: stop it now; it serves clients again after a restart");
         for (var one : moved)
-            text.append("\nbroker name " + one.group())
+            text.append("\nbroker name " + one.brokerName())
                     .append(one.leader().isEmpty() ? ": no leader yet" : ": " + one.leader() + " is the leader");
         return context.done(new Outcome(node, true, moved), text.toString());
     }
@@ -79,33 +85,41 @@ public final class NodeActions {
     @Command(
             description = {
                 "Adds nodes to the running cluster (mode raft).",
-                "Specify each node with the address at which the others reach it." + " Start the nodes first, so that a disk that is too small is rejected." + " They take over their share of the replicas, and broker names are added for them to lead."
+                "Specify each node with the address at which the others reach it."
+                        + " Start the nodes first, so that a disk that is too small is rejected."
+                        + " They take over their share of the replicas, and broker names are added for them to lead."
             })
     int add(
-            @Mixin VoterWish wish,
-            @Option(names = "--copies", paramLabel = "COPIES", description = COPIES) Optional<String> copies,
+            @Mixin MembershipChange change,
+            @Option(names = "--copies", paramLabel = "COPIES", description = COPIES) Optional<String> replicationFactor,
             @Parameters(paramLabel = "NODE@HOST:PORT", arity = "1..*", description = NEW) List<String> named)
             throws Failure, InterruptedException {
-        return wish.change(
-                named, List.of(), copies.isPresent() ? OptionalInt.of(copyCount(copies.get())) : OptionalInt.empty());
+        return change.change(
+                named,
+                List.of(),
+                replicationFactor.isPresent()
+                        ? OptionalInt.of(parseReplicationFactor(replicationFactor.get()))
+                        : OptionalInt.empty());
     }
 
     @Command(
             description = {
                 "Removes nodes from the cluster (mode raft).",
-                "They no longer vote or lead, and no acknowledgement" + " waits for them. They can then be shut down permanently."
+                "They no longer vote or lead, and no acknowledgement"
+                        + " waits for them. They can then be shut down permanently."
             })
     int remove(
-            @Mixin VoterWish wish,
+            @Mixin MembershipChange change,
             @Parameters(paramLabel = "NODE", arity = "1..*", description = ANY) List<String> named)
             throws Failure, InterruptedException {
-        return wish.change(List.of(), named, OptionalInt.empty());
+        return change.change(List.of(), named, OptionalInt.empty());
     }
 
     @Command(description = "Replaces one node of the cluster with another, in one step (mode raft).")
     int replace(
-            @Mixin VoterWish wish,
-            @Parameters(paramLabel = "NODE", description = "the node to remove, for example mq2; it may be dead") String old,
+            @Mixin MembershipChange change,
+            @Parameters(paramLabel = "NODE", description = "the node to remove, for example mq2; it may be dead")
+                    String old,
             @Option(
                             names = "--with",
                             required = true,
@@ -113,44 +127,50 @@ public final class NodeActions {
                             description = "the node to add, for example mq4@10.0.0.4:10912")
                     String successor)
             throws Failure, InterruptedException {
-        return wish.change(List.of(successor), List.of(old), OptionalInt.empty());
+        return change.change(List.of(successor), List.of(old), OptionalInt.empty());
     }
 
     @Command(
             description = {
                 "Sets the replication factor: 3, 5, 7 or all (mode raft).",
-                "If the replication factor is below the number of nodes, adding nodes adds storage capacity." + " The first broker name, which also stores the topics and users, stays on all nodes."
+                "If the replication factor is below the number of nodes, adding nodes adds storage capacity."
+                        + " The first broker name, which also stores the topics and users, stays on all nodes."
             })
-    int copies(@Mixin VoterWish wish, @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String copies)
+    int replicationFactor(
+            @Mixin MembershipChange change,
+            @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String replicationFactor)
             throws Failure, InterruptedException {
-        return wish.keep(copyCount(copies));
+        return change.keep(parseReplicationFactor(replicationFactor));
     }
 
-    private static int copyCount(String copies) throws Failure {
-        if (copies.equals("all")) return 0;
-        if (!copies.matches("[357]"))
-            throw new Failure(ExitCode.USAGE, "COPIES is '" + copies + "'", "use 3, 5, 7 or all");
-        return Integer.parseInt(copies);
+    private static int parseReplicationFactor(String replicationFactor) throws Failure {
+        if (replicationFactor.equals("all")) return 0;
+        if (!replicationFactor.matches("[357]"))
+            throw new Failure(ExitCode.USAGE, "COPIES is '" + replicationFactor + "'", "use 3, 5, 7 or all");
+        return Integer.parseInt(replicationFactor);
     }
 
     @Command(
             description = {
                 "Assigns nodes to racks: sets of nodes that can fail together.",
-                "The replicas of a broker name that is not on all nodes ('node" + " copies') are placed in different racks where possible."
+                "The replicas of a broker name that is not on all nodes ('node"
+                        + " copies') are placed in different racks where possible."
             })
     int rack(
-            @Mixin VoterWish wish,
+            @Mixin MembershipChange change,
             @Parameters(paramLabel = "NODE=RACK", arity = "1..*", description = "for example mq1=eu-1a mq2=eu-1b")
                     Map<String, String> racks)
             throws Failure, InterruptedException {
-        return wish.place(racks);
+        return change.place(racks);
     }
 
     @Command(
             name = "confirm-clock",
             description = {
                 "Confirms that the wall clock of a node is correct.",
-                "A node that cannot compare its clock with another's does not know whether time has passed" + " or the clock was set forward. Until the clock is confirmed, it delays the deletion of" + " messages by that amount. Rejected if the clock differs from those of most other nodes."
+                "A node that cannot compare its clock with another's does not know whether time has passed"
+                        + " or the clock was set forward. Until the clock is confirmed, it delays the deletion of"
+                        + " messages by that amount. Rejected if the clock differs from those of most other nodes."
             })
     int confirmClock(
             @Mixin NodesContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)

@@ -4,8 +4,8 @@ package io.trijet.tools.cli;
 import io.trijet.api.answer.AnswerJson;
 import io.trijet.api.answer.ClusterVoters;
 import io.trijet.api.answer.LabAnswers.LabCluster;
-import io.trijet.api.answer.NodeAccount;
 import io.trijet.api.answer.NodeStatus;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.net.URI;
@@ -53,8 +53,8 @@ record Nodes(Connections connections) {
         var known = answering.stream().map(ClusterStatus.Node::node).collect(Collectors.toCollection(HashSet::new));
         var url = answering.getFirst().http();
         boolean isAnyMissing = replication(url).stream()
-                .flatMap(account -> account.groups().stream())
-                .flatMap(group -> group.replicas().stream())
+                .flatMap(account -> account.shards().stream())
+                .flatMap(shard -> shard.replicas().stream())
                 .anyMatch(replica -> replica.state().equals("ALIVE") && !known.contains(replica.node()));
         var first = isAnyMissing ? status(url) : Optional.<NodeStatus>empty();
         if (first.isEmpty()) return;
@@ -76,23 +76,23 @@ record Nodes(Connections connections) {
             return nodes;
         }
         var url = connections.lab.url();
-        var groups = connections.mayHaveLab() && isNode(url) ? List.of(List.of(url)) : connections.nodes();
-        var refusals = new ArrayList<Failure>();
-        for (var urls : groups) if (nodes.isEmpty()) ask(urls, nodes, refusals);
-        if (nodes.isEmpty() && !refusals.isEmpty()) throw refusals.getFirst();
+        var brokerNames = connections.mayHaveLab() && isNode(url) ? List.of(List.of(url)) : connections.nodes();
+        var rejections = new ArrayList<Failure>();
+        for (var urls : brokerNames) if (nodes.isEmpty()) ask(urls, nodes, rejections);
+        if (nodes.isEmpty() && !rejections.isEmpty()) throw rejections.getFirst();
         if (nodes.isEmpty())
-            throw unreachable(groups.stream().flatMap(List::stream).toList());
+            throw unreachable(brokerNames.stream().flatMap(List::stream).toList());
         return nodes;
     }
 
-    private static void ask(List<String> urls, List<ClusterStatus.Node> nodes, List<Failure> refusals)
+    private static void ask(List<String> urls, List<ClusterStatus.Node> nodes, List<Failure> rejections)
             throws InterruptedException {
         for (var url : urls) {
             try (var node = new HttpApi(url)) {
                 var status = NodeStatus.of(node.get("/v1/node", QUICK));
                 if (status.isPresent()) add(url, status.get(), nodes);
             } catch (Failure e) {
-                if (e.code() == ExitCode.REFUSED) refusals.add(e);
+                if (e.code() == ExitCode.REJECTED) rejections.add(e);
             }
         }
     }
@@ -108,7 +108,8 @@ record Nodes(Connections connections) {
         if (file.isPresent())
             return new Failure(
                     ExitCode.UNREACHABLE,
-                    "no response from " + asked + ", as configured in " + file.get().path(),
+                    "no response from " + asked + ", as configured in "
+                            + file.get().path(),
                     "is the cluster running? Specify another with --cluster");
         return new Failure(
                 ExitCode.UNREACHABLE,
@@ -161,7 +162,7 @@ record Nodes(Connections connections) {
 
     /// The first node that answers and passes on to a leader what only that can do: one whose `level` is not the
     /// first.
-    Optional<HttpApi> toLeader(ToIntFunction<NodeAccount> level) throws Failure, InterruptedException {
+    Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
         for (var node : all(lab())) {
             var account = replication(node.http());
             if (account.isPresent() && level.applyAsInt(account.get()) > 1)
@@ -183,15 +184,16 @@ record Nodes(Connections connections) {
     private List<ClusterStatus.Answer> answers(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var answers = new ArrayList<ClusterStatus.Answer>();
         for (var node : all(lab)) {
-            var account = node.process().equals(SILENT) ? Optional.<NodeAccount>empty() : replication(node.http());
+            var account =
+                    node.process().equals(SILENT) ? Optional.<ReplicationReport>empty() : replication(node.http());
             answers.add(new ClusterStatus.Answer(node, account));
         }
         return answers;
     }
 
     /// Empty if the node does not answer, or not yet.
-    static Optional<NodeAccount> replication(String url) throws InterruptedException {
-        return ask(url, "/v1/replication").map(NodeAccount::of);
+    static Optional<ReplicationReport> replication(String url) throws InterruptedException {
+        return ask(url, "/v1/replication").map(ReplicationReport::of);
     }
 
     static Optional<ClusterVoters> voters(String url) throws InterruptedException {

@@ -25,8 +25,8 @@ final class OldClusterOptions extends CommandContext {
     @Option(
             names = "--from",
             paramLabel = "HOST:9876;...",
-            description =
-                    "all name servers that the old cluster's clients use (default:" + " from register-with and foreign-brokers in the node's configuration)")
+            description = "all name servers that the old cluster's clients use (default:"
+                    + " from register-with and foreign-brokers in the node's configuration)")
     private Optional<String> from = Optional.empty();
 
     @Option(
@@ -70,7 +70,8 @@ final class OldClusterOptions extends CommandContext {
     RemoteCluster old() throws Failure {
         var named = from.isPresent() ? from.get() : configured();
         if (named.isBlank())
-            throw new Failure(ExitCode.USAGE, "the old cluster's address is not specified", "--from HOST:9876;HOST:9876");
+            throw new Failure(
+                    ExitCode.USAGE, "the old cluster's address is not specified", "--from HOST:9876;HOST:9876");
         return new RemoteCluster(Connections.parseNameServers(named.replace(',', ';')), identity());
     }
 

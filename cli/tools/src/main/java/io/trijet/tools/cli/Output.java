@@ -68,7 +68,7 @@ public final class Output {
     }
 
     /// For what happens meanwhile.
-    public void tell(String line) {
+    public void report(String line) {
         command.commandLine().getErr().println(PlainLine.linesOf(line));
     }
 }

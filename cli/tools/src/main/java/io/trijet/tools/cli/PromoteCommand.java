@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.api.answer.ChangeAnswers.Promotion;
 import io.trijet.api.answer.LabAnswers.LabPromotion;
 import io.trijet.tools.exit.ExitCode;
@@ -18,7 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "promote",
         header = "Make a node the leader (modes async and sync)",
-        description = "Makes NODE the leader. Fails with exit code 77 if acknowledged" + " messages would be lost, unless --accept-data-loss is given.")
+        description = "Makes NODE the leader. Fails with exit code 77 if acknowledged"
+                + " messages would be lost, unless --accept-data-loss is given.")
 public final class PromoteCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
@@ -32,7 +34,7 @@ public final class PromoteCommand implements Callable<Integer> {
             names = {"--broker-name", "--group"},
             paramLabel = "NAME",
             description = "the broker name (default: the only one)")
-    private Optional<String> group = Optional.empty();
+    private Optional<String> brokerName = Optional.empty();
 
     @Option(
             names = "--accept-data-loss",
@@ -40,18 +42,20 @@ public final class PromoteCommand implements Callable<Integer> {
     private boolean acceptDataLoss;
 
     /// Result of the promotion.
-    record Outcome(String node, String group, long term, long lostBytes, long lostMessages) {
-        static Outcome of(String node, String group, Promotion account) {
-            return new Outcome(node, group, account.term(), account.lostBytes(), account.lostMessages());
+    record Outcome(
+            String node, @JsonProperty("group") String brokerName, long term, long lostBytes, long lostMessages) {
+        static Outcome of(String node, String brokerName, Promotion account) {
+            return new Outcome(node, brokerName, account.term(), account.lostBytes(), account.lostMessages());
         }
 
         String toText() {
-            return node + " is the leader of " + group + " in term " + term + "; " + loss() + "\n";
+            return node + " is the leader of " + brokerName + " in term " + term + "; " + loss() + "\n";
         }
 
         private String loss() {
             if (lostBytes < 0 || lostMessages < 0)
-                return "the loss of acknowledged messages is unknown while the" + " former leader is unreachable: trijet verify counts it";
+                return "the loss of acknowledged messages is unknown while the"
+                        + " former leader is unreachable: trijet verify counts it";
             if (lostBytes == 0 && lostMessages == 0) return "nothing was lost";
             return "lost: " + lostMessages + " messages, " + lostBytes + " bytes";
         }
@@ -60,8 +64,8 @@ public final class PromoteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         var nodes = context.nodes();
-        var seen = nodes.status().requireGroup(group);
-        var name = seen.group();
+        var seen = nodes.status().requireShard(brokerName);
+        var name = seen.brokerName();
         if (acceptDataLoss) warn(seen);
         var outcome = Outcome.of(node, name, promote(nodes, name));
         context.output.print(outcome, outcome::toText);
@@ -82,7 +86,9 @@ public final class PromoteCommand implements Callable<Integer> {
                 .filter(candidate -> candidate.node().equals(node))
                 .findFirst()
                 .orElseThrow(() -> new Failure(
-                        ExitCode.UNREACHABLE, "no node named " + node + " is responding", "specify its HTTP URL with --node-urls"));
+                        ExitCode.UNREACHABLE,
+                        "no node named " + node + " is responding",
+                        "specify its HTTP URL with --node-urls"));
         try (var api = new HttpApi(known.http())) {
             var body = Map.of("group", name, "acceptDataLoss", acceptDataLoss);
             return api.post("/v1/promote", body, Promotion.class, PATIENCE);
@@ -90,7 +96,7 @@ public final class PromoteCommand implements Callable<Integer> {
     }
 
     /// Warns, before the promotion, how far the node is behind the furthest position that any node has reported.
-    private void warn(ClusterStatus.Group seen) {
+    private void warn(ClusterStatus.Shard seen) {
         long own = seen.replicas().stream()
                 .filter(replica -> replica.node().equals(node))
                 .mapToLong(ClusterStatus.Replica::end)
@@ -100,6 +106,7 @@ public final class PromoteCommand implements Callable<Integer> {
                 .mapToLong(ClusterStatus.Replica::end)
                 .max()
                 .orElse(own);
-        context.output.tell(node + " has the log up to " + own + ", and the furthest known position is " + furthest + ": up to " + (furthest - own) + " bytes may be lost");
+        context.output.report(node + " has the log up to " + own + ", and the furthest known position is " + furthest
+                + ": up to " + (furthest - own) + " bytes may be lost");
     }
 }

@@ -25,13 +25,17 @@ import picocli.CommandLine.Option;
         name = "quota",
         header = "Limit what users, clients, topics and groups may send and receive",
         description = {
-            "Lists and changes the quotas that limit how much users," + " clients, topics and consumer groups may send and receive.",
+            "Lists and changes the quotas that limit how much users,"
+                    + " clients, topics and consumer groups may send and receive.",
             "Rate limits apply per broker name, connection limits per node."
         })
 public final class QuotaCommand {
     /// For whom a quota is.
     static final class Who {
-        @Option(names = "--user", paramLabel = "USER", description = "a user, or '*' for every user without a quota of its own")
+        @Option(
+                names = "--user",
+                paramLabel = "USER",
+                description = "a user, or '*' for every user without a quota of its own")
         private @Nullable String user;
 
         @Option(names = "--client", paramLabel = "ID", description = "a client by its id, or '*'")
@@ -54,7 +58,9 @@ public final class QuotaCommand {
             var scope = given();
             return SettingScope.parse(scope.toString())
                     .orElseThrow(() -> new Failure(
-                            ExitCode.USAGE, "'" + scope.name() + "' is not a valid name", "trijet quota set --user NAME …"));
+                            ExitCode.USAGE,
+                            "'" + scope.name() + "' is not a valid name",
+                            "trijet quota set --user NAME …"));
         }
     }
 
@@ -156,7 +162,7 @@ public final class QuotaCommand {
     int throttled(@Mixin NodesContext context) throws Failure, InterruptedException {
         var list = ConsoleClient.get(context, "quotas", Map.of(), AccessPages.QuotaList.class);
         if (!list.missing().isEmpty())
-            context.output.tell("warning: no response from " + String.join(", ", list.missing()));
+            context.output.report("warning: no response from " + String.join(", ", list.missing()));
         return context.list(
                 list.throttled(),
                 List.of("WHO", "QUOTA", "LIMIT", "CONSUMER GROUPS"),

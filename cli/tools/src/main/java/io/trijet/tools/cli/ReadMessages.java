@@ -11,18 +11,18 @@ import org.apache.rocketmq.common.message.MessageQueue;
 ///
 /// A client receives messages in batches. Messages after the last accepted one are left for the group's next consumer.
 final class ReadMessages {
-    private final long most;
+    private final long max;
     private final Map<MessageQueue, Long> next = new HashMap<>();
     private long count;
 
-    /// `most` is 0 if all are wanted.
-    ReadMessages(long most) {
-        this.most = most;
+    /// `max` is 0 if all are wanted.
+    ReadMessages(long max) {
+        this.max = max;
     }
 
     /// The first of these, as many as are still wanted.
     List<MessageExt> take(List<MessageExt> batch) {
-        var taken = most == 0 ? batch : batch.subList(0, (int) Math.min(batch.size(), most - count));
+        var taken = max == 0 ? batch : batch.subList(0, (int) Math.min(batch.size(), max - count));
         for (var message : taken)
             next.put(
                     new MessageQueue(message.getTopic(), message.getBrokerName(), message.getQueueId()),
@@ -32,7 +32,7 @@ final class ReadMessages {
     }
 
     boolean isComplete() {
-        return most > 0 && count >= most;
+        return max > 0 && count >= max;
     }
 
     long count() {

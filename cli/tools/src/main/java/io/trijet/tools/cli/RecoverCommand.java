@@ -20,9 +20,14 @@ import picocli.CommandLine.Option;
         name = "recover",
         header = "Force recovery after a majority of the replicas is lost (mode raft)",
         description = {
-            "For each broker name without a majority, the node with the most complete" + " log becomes the leader on its own, and the others join it as they come back." + " The command first shows which replicas respond and what may be lost.",
-            "Shut down the lost nodes first, or keep clients away from them:" + " if they are still running, they acknowledge messages that end up in diverged/.",
-            "Exit code 0: every broker name has a leader, possibly from an" + " earlier run; 77: rejected, or none needs recovery; 75:" + " try again; 1: one was recovered, but another still has no leader."
+            "For each broker name without a majority, the node with the most complete"
+                    + " log becomes the leader on its own, and the others join it as they come back."
+                    + " The command first shows which replicas respond and what may be lost.",
+            "Shut down the lost nodes first, or keep clients away from them:"
+                    + " if they are still running, they acknowledge messages that end up in diverged/.",
+            "Exit code 0: every broker name has a leader, possibly from an"
+                    + " earlier run; 77: rejected, or none needs recovery; 75:"
+                    + " try again; 1: one was recovered, but another still has no leader."
         })
 public final class RecoverCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
@@ -61,12 +66,12 @@ public final class RecoverCommand implements Callable<Integer> {
         var plans = wanted(RecoveryChoice.of(survey()));
         var due = plans.stream().filter(plan -> plan.verdict().equals(POSSIBLE)).toList();
         if (isDryRun) return context.done(plans, RecoveryText.plan(plans));
-        context.output.tell(RecoveryText.plan(plans));
+        context.output.report(RecoveryText.plan(plans));
         try {
             requireAllowed(plans, due);
-        } catch (Failure refusal) {
+        } catch (Failure rejection) {
             if (context.output.isJson()) context.done(plans, "");
-            throw refusal;
+            throw rejection;
         }
         var results = new ArrayList<>(plans);
         for (var founder :
@@ -86,7 +91,7 @@ public final class RecoverCommand implements Callable<Integer> {
     /// A node that returns an error is skipped, as long as another one responds.
     private List<RecoveryAnswer> survey() throws Failure, InterruptedException {
         var answers = new ArrayList<RecoveryAnswer>();
-        var refusal = Optional.<Failure>empty();
+        var rejection = Optional.<Failure>empty();
         var asked = context.nodes().answers();
         for (var answer : asked)
             if (answer.replication().isPresent())
@@ -94,19 +99,17 @@ public final class RecoverCommand implements Callable<Integer> {
         var known = asked.stream().map(answer -> answer.node().node()).toList();
         if (keep.isPresent() && !known.contains(keep.get()))
             throw new Failure(
-                    ExitCode.USAGE,
-                    "unknown node " + keep.get(),
-                    "the known nodes are " + String.join(", ", known));
+                    ExitCode.USAGE, "unknown node " + keep.get(), "the known nodes are " + String.join(", ", known));
         for (var node : keep.map(List::of).orElse(List.copyOf(urls.keySet()))) {
             try {
                 answers.add(plan(node));
             } catch (Failure e) {
-                refusal = Optional.of(e);
-                context.output.tell(node + " could not be queried: " + e.getMessage());
+                rejection = Optional.of(e);
+                context.output.report(node + " could not be queried: " + e.getMessage());
             }
         }
         if (!answers.isEmpty()) return answers;
-        throw refusal.orElseGet(() -> new Failure(
+        throw rejection.orElseGet(() -> new Failure(
                 ExitCode.UNREACHABLE,
                 "no node is responding",
                 "run this on a surviving node, or specify one with --node-urls"));
@@ -126,9 +129,7 @@ public final class RecoverCommand implements Callable<Integer> {
         for (var name : brokerNames)
             if (!known.contains(name))
                 throw new Failure(
-                        ExitCode.USAGE,
-                        "unknown broker name " + name,
-                        "the cluster has " + String.join(", ", known));
+                        ExitCode.USAGE, "unknown broker name " + name, "the cluster has " + String.join(", ", known));
         return all.stream()
                 .filter(plan -> brokerNames.isEmpty() || brokerNames.contains(plan.brokerName()))
                 .toList();
@@ -145,7 +146,7 @@ public final class RecoverCommand implements Callable<Integer> {
         try (var api = new HttpApi(url(founder))) {
             return api.post("/v1/recovery", body, RecoveryAnswer.class, PATIENCE);
         } catch (Failure e) {
-            if (e.code() != ExitCode.REFUSED) throw e;
+            if (e.code() != ExitCode.REJECTED) throw e;
             throw new Failure(
                     e.code(),
                     founder + " was chosen to lead " + names + ", but rejected the request: " + e.getMessage(),
@@ -160,17 +161,17 @@ public final class RecoverCommand implements Callable<Integer> {
         for (var plan : due) url(plan.founder());
         if (!acceptsDataLoss && due.stream().anyMatch(RecoveryAnswer.RecoveryRow::mayLose))
             throw new Failure(
-                    ExitCode.REFUSED,
+                    ExitCode.REJECTED,
                     "nothing was changed: acknowledged messages may be lost",
                     "bring the other nodes back if you can; if not, add --accept-data-loss");
         if (!due.isEmpty()) return;
         var stuck = plans.stream().filter(plan -> !RecoveryText.hasLeader(plan)).findFirst();
         if (stuck.isPresent())
             throw new Failure(
-                    ExitCode.REFUSED, "nothing was changed", stuck.get().why());
+                    ExitCode.REJECTED, "nothing was changed", stuck.get().why());
         if (plans.stream().noneMatch(RecoveryAnswer.RecoveryRow::isRecovering))
             throw new Failure(
-                    ExitCode.REFUSED,
+                    ExitCode.REJECTED,
                     "nothing was changed: every broker name has a leader, or a majority that responds",
                     "trijet status shows what else may be wrong");
     }
@@ -179,8 +180,8 @@ public final class RecoverCommand implements Callable<Integer> {
     private void awaitServing(RecoveryAnswer.RecoveryRow done) throws Failure, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (Nodes.replication(url(done.founder()))
-                .flatMap(account -> account.group(done.brokerName()))
-                .filter(group -> group.leader().isPresent())
+                .flatMap(account -> account.shard(done.brokerName()))
+                .filter(shard -> shard.leader().isPresent())
                 .isEmpty()) {
             if (System.nanoTime() - deadline > 0)
                 throw new Failure(

@@ -48,8 +48,8 @@ final class RecoveryText {
         if (!plan.verdict().equals("possible")) return "cannot be recovered: " + plan.why();
         if (!plan.mayLose()) return plan.founder() + " would become the leader, and nothing is lost: " + plan.why();
         var since = plan.newestMillis() > 0 ? " after " + CommandContext.time(plan.newestMillis()) : "";
-        return plan.founder() + " would become the leader, and MESSAGES STORED" + since.toUpperCase(Locale.ROOT) + " MAY BE LOST: "
-                + plan.why();
+        return plan.founder() + " would become the leader, and MESSAGES STORED" + since.toUpperCase(Locale.ROOT)
+                + " MAY BE LOST: " + plan.why();
     }
 
     static String result(List<RecoveryAnswer.RecoveryRow> results) {
@@ -63,8 +63,9 @@ final class RecoveryText {
             else if (!hasLeader(result))
                 lines.add(result.brokerName() + " was NOT recovered, run this again: " + result.why());
         }
-        lines.add(
-                "The other nodes may still be running behind a partition. Messages that they" + " acknowledge there are saved in diverged/ when they come back, and can be resent:" + " see zones.md. Start or replace them soon, to have more than one replica.");
+        lines.add("The other nodes may still be running behind a partition. Messages that they"
+                + " acknowledge there are saved in diverged/ when they come back, and can be resent:"
+                + " see zones.md. Start or replace them soon, to have more than one replica.");
         return String.join("\n", lines);
     }
 }

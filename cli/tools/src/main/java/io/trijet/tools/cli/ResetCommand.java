@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 /// previewed offsets.
 @Command(
         name = "reset",
-        description =
-                "Resets a group's offsets to the start, the end, a time or an offset," + " after a preview of what it will skip or receive again. Its consumers may keep running.")
+        description = "Resets a group's offsets to the start, the end, a time or an offset,"
+                + " after a preview of what it will skip or receive again. Its consumers may keep running.")
 final class ResetCommand implements Callable<Integer> {
     @Mixin
     private final NodesContext context = new NodesContext();
@@ -39,7 +39,9 @@ final class ResetCommand implements Callable<Integer> {
     @ArgGroup(multiplicity = "1")
     private Target target = new Target();
 
-    @Option(names = "--topic", description = "only this topic (default: all topics that it consumes, except its retry topics)")
+    @Option(
+            names = "--topic",
+            description = "only this topic (default: all topics that it consumes, except its retry topics)")
     private Optional<String> topic = Optional.empty();
 
     @Option(names = "--broker", paramLabel = "NAME", description = "only the queues of this broker name")
@@ -62,7 +64,8 @@ final class ResetCommand implements Callable<Integer> {
         @Option(
                 names = "--to-time",
                 paramLabel = "TIME",
-                description = "the first message stored since this time: 2026-01-31T12:00:00Z, or 30m for 30 minutes ago")
+                description =
+                        "the first message stored since this time: 2026-01-31T12:00:00Z, or 30m for 30 minutes ago")
         private Optional<String> time = Optional.empty();
 
         @Option(names = "--to-offset", paramLabel = "N", description = "this offset in each queue")
@@ -92,19 +95,20 @@ final class ResetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        var question = new HashMap<>(target.fields());
-        question.put("consumer", group);
-        topic.ifPresent(name -> question.put("topic", name));
-        broker.ifPresent(name -> question.put("group", name));
-        queue.ifPresent(number -> question.put("queue", number));
+        var query = new HashMap<>(target.fields());
+        query.put("consumer", group);
+        topic.ifPresent(name -> query.put("topic", name));
+        broker.ifPresent(name -> query.put("group", name));
+        queue.ifPresent(number -> query.put("queue", number));
         try (var console = ConsoleClient.of(context)) {
-            var plan = console.post("reset-preview", question, OffsetReset.class);
+            var plan = console.post("reset-preview", query, OffsetReset.class);
             context.output.print(plan, () -> text(plan));
             if (isDryRun) return ExitCode.DONE;
             confirm(plan);
             reset(console, plan.queues().stream().map(ResetCommand::move).toList());
         }
-        context.output.tell("group " + group + " is reset; running consumers pick up the new offsets within half a minute");
+        context.output.report(
+                "group " + group + " is reset; running consumers pick up the new offsets within half a minute");
         return ExitCode.DONE;
     }
 
@@ -123,16 +127,17 @@ final class ResetCommand implements Callable<Integer> {
     }
 
     private static Map<String, Object> move(QueueReset reset) {
-        return Map.of("topic", reset.topic(), "group", reset.group(), "queue", reset.queue(), "to", reset.to());
+        return Map.of("topic", reset.topic(), "group", reset.brokerName(), "queue", reset.queue(), "to", reset.to());
     }
 
     private void confirm(OffsetReset plan) throws Failure {
         var warnings = new ArrayList<String>();
         if (plan.skipped() > 0) warnings.add("group " + group + " will skip " + plan.skipped() + " messages");
-        if (plan.repeated() > 0) warnings.add("group " + group + " will receive " + plan.repeated() + " messages again");
+        if (plan.repeated() > 0)
+            warnings.add("group " + group + " will receive " + plan.repeated() + " messages again");
         if (!warnings.isEmpty() && !confirmation.isAvailable())
-            throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes confirms the preview");
-        confirmation.ask(warnings, context.output::tell);
+            throw new Failure(ExitCode.REJECTED, "nothing was changed", "--yes confirms the preview");
+        confirmation.ask(warnings, context.output::report);
     }
 
     private static String text(OffsetReset plan) {
@@ -140,7 +145,13 @@ final class ResetCommand implements Callable<Integer> {
                 plan.queues(),
                 List.of("TOPIC", "BROKER", "QUEUE", "FROM", "TO", "SKIPPED", "REPEATED"),
                 (rows, row) -> rows.row(
-                        row.topic(), row.group(), row.queue(), row.from(), row.to(), row.skipped(), row.repeated()));
+                        row.topic(),
+                        row.brokerName(),
+                        row.queue(),
+                        row.from(),
+                        row.to(),
+                        row.skipped(),
+                        row.repeated()));
         return table + "total: " + plan.skipped() + " skipped, " + plan.repeated() + " repeated\n";
     }
 }

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
         name = "rotate",
         description = {
             "Gives a user a new secret, and keeps the old one valid for a while.",
-            "Clients can then switch one by one. 'trijet user list' shows when" + " each secret was last used, and --finish revokes the old one early."
+            "Clients can then switch one by one. 'trijet user list' shows when"
+                    + " each secret was last used, and --finish revokes the old one early."
         })
 final class RotateCommand implements Callable<Integer> {
     @Mixin

@@ -16,8 +16,8 @@ final class RoutePollOption {
             paramLabel = "TIME",
             defaultValue = "30s",
             converter = UnitOptions.TimeOrSeconds.class,
-            description =
-                    "how often clients poll their routes:" + " the longest pollNameServerInterval of any client (default: ${DEFAULT-VALUE})")
+            description = "how often clients poll their routes:"
+                    + " the longest pollNameServerInterval of any client (default: ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(30);
 
     /// After this time no client sends by an earlier route.

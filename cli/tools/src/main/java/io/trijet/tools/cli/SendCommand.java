@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
         header = "Send messages",
         description = {
             "Sends messages through the official client." + " Exit code 0: all were acknowledged, 1: some were not.",
-            "'trijet send TOPIC' without --body, --body-file or --count sends each" + " line of standard input, and stops at the first that is not acknowledged."
+            "'trijet send TOPIC' without --body, --body-file or --count sends each"
+                    + " line of standard input, and stops at the first that is not acknowledged."
         })
 public final class SendCommand implements Callable<Integer> {
     /// The client's own 3 seconds run from its first look for a route: on a busy machine a process that has just
@@ -49,14 +50,17 @@ public final class SendCommand implements Callable<Integer> {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description =
-                    "resend the messages that 'trijet log messages' wrote" + " to this file; stops at the first that is not accepted")
+            description = "resend the messages that 'trijet log messages' wrote"
+                    + " to this file; stops at the first that is not accepted")
     private Optional<Path> file = Optional.empty();
 
     @Option(names = "--skip", paramLabel = "LINES", description = "skip this many lines of the file")
     private long skip;
 
-    @Option(names = "--count", paramLabel = "N", description = "send this many messages with the same body (default: 1)")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "send this many messages with the same body (default: 1)")
     private Optional<Integer> count = Optional.empty();
 
     @Option(names = "--body", paramLabel = "TEXT", description = "the text of every message (default: its number)")
@@ -140,7 +144,10 @@ public final class SendCommand implements Callable<Integer> {
 
     private void check() throws Failure {
         if (topic.isGiven() == file.isPresent())
-            throw new Failure(ExitCode.USAGE, "exactly one of a topic and --file is required", "specify either a topic or --file");
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "exactly one of a topic and --file is required",
+                    "specify either a topic or --file");
         if (file.isPresent()) {
             if (!options.areGiven() && bodyFile.isEmpty() && !isStdin) return;
             throw new Failure(ExitCode.USAGE, "--file sends saved messages as they are", "for a body: --body-file");
@@ -163,7 +170,7 @@ public final class SendCommand implements Callable<Integer> {
 
     private BodySource bodies() throws IOException {
         if (readsLines()) {
-            if (Output.isTerminal()) context.output.tell("each line is a message; press Ctrl-D to finish");
+            if (Output.isTerminal()) context.output.report("each line is a message; press Ctrl-D to finish");
             return BodySource.lines(standardInput);
         }
         int times = count.orElse(1);
@@ -175,7 +182,7 @@ public final class SendCommand implements Callable<Integer> {
             }
         }
         if (body.isEmpty() && standardInput.available() > 0)
-            context.output.tell("standard input is ignored: use --stdin to send its lines");
+            context.output.report("standard input is ignored: use --stdin to send its lines");
         return BodySource.counted(times, i -> body.orElse("message " + i).getBytes(StandardCharsets.UTF_8));
     }
 
@@ -190,7 +197,7 @@ public final class SendCommand implements Callable<Integer> {
                     ExitCode.NO, "topic " + name + " does not exist", "trijet topic create " + name + " --type FIFO");
         var placement = TopicAdmin.placement(cluster, name);
         if (placement.current().isEmpty())
-            throw new Failure(ExitCode.REFUSED, "topic " + name + " has no writable queue", "trijet topic list");
+            throw new Failure(ExitCode.REJECTED, "topic " + name + " has no writable queue", "trijet topic list");
         var slot = placement.place(key.get());
         return Optional.of(new MessageQueue(name, slot.broker(), slot.queueId()));
     }
@@ -208,8 +215,8 @@ public final class SendCommand implements Callable<Integer> {
 
     /// In one line, without the client's links to its questions and answers.
     static String reason(Exception thrown) {
-        if (thrown instanceof MQBrokerException refused && refused.getErrorMessage() != null)
-            return refused.getErrorMessage();
+        if (thrown instanceof MQBrokerException rejected && rejected.getErrorMessage() != null)
+            return rejected.getErrorMessage();
         if (thrown instanceof MQClientException failed && thrown.getCause() == null) return failed.getErrorMessage();
         var lines = String.valueOf(thrown.getMessage()).lines();
         return lines.findFirst().orElse("")
@@ -227,7 +234,7 @@ public final class SendCommand implements Callable<Integer> {
             for (var next = bodies.next(); next.isPresent(); next = bodies.next()) {
                 sent = send(producer, options.message(name, next.get()), queue, sent);
                 if (!stopsAtFailure || sent.acknowledged() == sent.sent()) continue;
-                context.output.tell("stopped at message " + sent.sent() + ": later ones were not sent");
+                context.output.report("stopped at message " + sent.sent() + ": later ones were not sent");
                 break;
             }
             return sent;

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "config",
         header = "Show and change settings; convert a RocketMQ broker.conf",
         description = "Shows and changes the configuration of running nodes.",
-        footer = {"", "'trijet config convert broker.conf' converts a RocketMQ configuration file into one for a node."})
+        footer = {"", "'trijet config convert broker.conf' converts a RocketMQ configuration file into one for a node."
+        })
 public final class SettingsCommand {
     /// A change waits for a leader and for every live node.
     private static final Duration PATIENCE = Duration.ofSeconds(35);
@@ -38,8 +39,10 @@ public final class SettingsCommand {
     @Command(
             description = {
                 "Sets keys for all nodes or for one. They take effect at once, and apply until they are unset.",
-                "A node's value overrides the cluster's, which overrides the" + " node's file. 'config show' shows which keys can be changed.",
-                "Shortening the retention reports how many messages it deletes," + " and asks for confirmation on a terminal."
+                "A node's value overrides the cluster's, which overrides the"
+                        + " node's file. 'config show' shows which keys can be changed.",
+                "Shortening the retention reports how many messages it deletes,"
+                        + " and asks for confirmation on a terminal."
             })
     int set(
             @Mixin NodesContext context,
@@ -69,7 +72,7 @@ public final class SettingsCommand {
             throws Failure, InterruptedException {
         var request = Map.of("scope", change.scope, "set", change.set, "remove", change.unset);
         var keys = change.unset.isEmpty() ? change.set.keySet() : change.unset;
-        confirmation.ask(SettingsWarnings.of(context.nodes(), request, keys), context.output::tell);
+        confirmation.ask(SettingsWarnings.of(context.nodes(), request, keys), context.output::report);
         try (var api = any(context.nodes())) {
             api.post("/v1/config", request, PATIENCE);
         }
@@ -84,7 +87,8 @@ public final class SettingsCommand {
     @Command(
             description = {
                 "Shows a node's current configuration, and the source of each value.",
-                "FROM is default, file, environment or flag for values from the" + " node's start, and cluster or node for values set at runtime."
+                "FROM is default, file, environment or flag for values from the"
+                        + " node's start, and cluster or node for values set at runtime."
             })
     int show(
             @Mixin NodesContext context,

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         header = "Show leaders, in-sync replicas and replication lag",
-        description = "Shows the leaders, the in-sync replicas and the replication lag." + " Exit code 0: healthy, 1: unhealthy, 69: no node responds.")
+        description = "Shows the leaders, the in-sync replicas and the replication lag."
+                + " Exit code 0: healthy, 1: unhealthy, 69: no node responds.")
 public final class StatusCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 

@@ -28,16 +28,19 @@ record SuperUserRequest(Path data) {
             long end = System.nanoTime() + PATIENCE.toNanos();
             while (System.nanoTime() < end) {
                 if (!Files.exists(file)) return true;
-                if (read(file) instanceof SuperUserFile.Refused(var why)) {
+                if (read(file) instanceof SuperUserFile.Rejected(var why)) {
                     Files.delete(file);
-                    throw new Failure(ExitCode.REFUSED, "the cluster rejected the request: " + why, "see the node's log for details");
+                    throw new Failure(
+                            ExitCode.REJECTED,
+                            "the cluster rejected the request: " + why,
+                            "see the node's log for details");
                 }
                 Thread.sleep(PAUSE);
             }
             return false;
         } catch (IOException e) {
             throw new Failure(
-                    ExitCode.REFUSED,
+                    ExitCode.REJECTED,
                     "the data directory " + data + " cannot be used: " + e,
                     "run this on a node's machine, as the node's user or as root",
                     e);
@@ -48,7 +51,7 @@ record SuperUserRequest(Path data) {
         try {
             return SuperUserFile.parse(Files.readString(file));
         } catch (NoSuchFileException _) {
-            return new SuperUserFile.Refused("the request file does not exist");
+            return new SuperUserFile.Rejected("the request file does not exist");
         }
     }
 

@@ -13,7 +13,7 @@ import io.trijet.tools.takeover.MetadataCopy;
 import io.trijet.tools.takeover.OrderedMove;
 import io.trijet.tools.takeover.Remainder;
 import io.trijet.tools.takeover.TakeoverPlan;
-import io.trijet.tools.takeover.Withdrawal;
+import io.trijet.tools.takeover.TakeoverRollback;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +30,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "takeover",
         header = "Take over the clients of a running RocketMQ cluster",
-        description = "Migrates the clients of a running Apache RocketMQ" + " cluster to this one: docs/migrate.md has the steps.")
+        description = "Migrates the clients of a running Apache RocketMQ"
+                + " cluster to this one: docs/migrate.md has the steps.")
 public final class TakeoverCommand {
     private static final String BROKER = "BROKER";
     private static final String IGNORE = "consumer groups that are no longer needed";
 
-    @Command(description = "Shows what the old cluster has, how each item is migrated," + " and what is still pending there. Changes nothing.")
+    @Command(
+            description = "Shows what the old cluster has, how each item is migrated,"
+                    + " and what is still pending there. Changes nothing.")
     int plan(@Mixin OldClusterOptions context) throws Failure {
         var reader = context.readerAlone();
         var plan = TakeoverPlan.of(reader, reader.ours().isEmpty() ? Optional.empty() : Optional.of(context.own()));
@@ -61,7 +64,8 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Creates the old cluster's users, groups, settings and topics in" + " this cluster. Can be repeated: existing ones stay unchanged.",
+                "Creates the old cluster's users, groups, settings and topics in"
+                        + " this cluster. Can be repeated: existing ones stay unchanged.",
                 "Ordered topics stay closed in this cluster until trijet takeover move."
             })
     int copy(
@@ -76,7 +80,7 @@ public final class TakeoverCommand {
                             description = "additional ordered topics, whose consumers are not currently connected")
                     Set<String> ordered)
             throws Failure, InterruptedException {
-        var items = new MetadataCopy(context.own(), replace, poll.known(), context.output::tell)
+        var items = new MetadataCopy(context.own(), replace, poll.known(), context.output::report)
                 .copy(context.reader(), ordered == null ? Set.of() : ordered);
         context.list(
                 items,
@@ -89,7 +93,8 @@ public final class TakeoverCommand {
     @Command(
             description = {
                 "Moves a topic whose messages are consumed in order.",
-                "Producers move first, and consumers once they have read everything on the old brokers." + " Takes 35 s plus the time that consumers need. Can be repeated after an interruption."
+                "Producers move first, and consumers once they have read everything on the old brokers."
+                        + " Takes 35 s plus the time that consumers need. Can be repeated after an interruption."
             })
     int move(
             @Mixin OldClusterOptions context,
@@ -97,17 +102,19 @@ public final class TakeoverCommand {
             @Mixin RoutePollOption poll,
             @Option(
                             names = "--pause",
-                            description =
-                                    "let sends to the topic fail for up to 35 s," + " which preserves order even if a key has several producers")
+                            description = "let sends to the topic fail for up to 35 s,"
+                                    + " which preserves order even if a key has several producers")
                     boolean pauses,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
-        new OrderedMove(context.reader(), context.own(), topic, poll.known(), context.output::tell)
+        new OrderedMove(context.reader(), context.own(), topic, poll.known(), context.output::report)
                 .run(ignored == null ? Set.of() : ignored, pauses);
         return context.done(Map.of("moved", topic), "topic " + topic + " has moved");
     }
 
-    @Command(description = "Closes an old broker to producers," + " which move elsewhere within 30 s. Consumers keep reading from it.")
+    @Command(
+            description = "Closes an old broker to producers,"
+                    + " which move elsewhere within 30 s. Consumers keep reading from it.")
     int close(
             @Mixin OldClusterOptions context,
             @Parameters(paramLabel = BROKER) String broker,
@@ -122,7 +129,8 @@ public final class TakeoverCommand {
         new BrokerGate(old, broker).close(context.reader(), unused == null ? Set.of() : unused);
         new ClosedMarks(context.own()).set(broker, true);
         for (var absent : old.absent())
-            context.output.tell("name server " + absent + " is not responding: it may advertise " + broker + " to producers again when it is back");
+            context.output.report("name server " + absent + " is not responding: it may advertise " + broker
+                    + " to producers again when it is back");
         return context.done(
                 Map.of("closed", broker),
                 broker + " is closed to producers; trijet takeover watch " + broker + " keeps it closed");
@@ -134,7 +142,7 @@ public final class TakeoverCommand {
             new ClosedMarks(context.own()).set(broker, false);
         } catch (Failure e) {
             // The way back must not depend on this cluster's health.
-            context.output.tell(
+            context.output.report(
                     "warning: a later 'watch' may close " + broker + " without a 'close': " + e.getMessage());
         }
         new BrokerGate(context.old(), broker).open(context.reader());
@@ -143,15 +151,18 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Rolls back: directs producers to the old brokers only." + " Consumers keep reading from this cluster. Topics that were moved stay here."
+                "Rolls back: directs producers to the old brokers only."
+                        + " Consumers keep reading from this cluster. Topics that were moved stay here."
             })
     int back(
             @Mixin OldClusterOptions context,
             @Mixin RoutePollOption poll,
             @Option(names = "--undo", description = "let producers send to this cluster again") boolean undo)
             throws Failure, InterruptedException {
-        var withdrawal = new Withdrawal(context.reader(), context.own(), poll.known());
-        if (!undo) context.output.tell("waiting " + poll.known().toSeconds() + " s for producers to refresh their routes ...");
+        var withdrawal = new TakeoverRollback(context.reader(), context.own(), poll.known());
+        if (!undo)
+            context.output.report(
+                    "waiting " + poll.known().toSeconds() + " s for producers to refresh their routes ...");
         var topics = undo ? withdrawal.undo() : withdrawal.begin();
         return context.done(
                 Map.of(undo ? "opened" : "closed", topics),
@@ -160,7 +171,8 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Keeps an old broker closed to producers and shows what" + " is left on it, until it is drained and can be shut down.",
+                "Keeps an old broker closed to producers and shows what"
+                        + " is left on it, until it is drained and can be shut down.",
                 "After trijet takeover back, it shows the same for a broker name of this cluster."
             })
     int watch(
@@ -182,15 +194,16 @@ public final class TakeoverCommand {
                 new ClosedMarks(context.own()).has(broker),
                 left -> {
                     var text = text(left).stripTrailing();
-                    if (!text.equals(shown.getAndSet(text))) context.output.tell(text);
+                    if (!text.equals(shown.getAndSet(text))) context.output.report(text);
                 },
-                failure -> context.output.tell(String.valueOf(failure.getMessage())));
+                failure -> context.output.report(String.valueOf(failure.getMessage())));
         var unchecked = last.findings().stream().map(Finding::what).distinct().collect(Collectors.joining(" and "));
         return context.done(
                 Map.of("empty", broker),
                 unchecked.isEmpty()
                         ? broker + " is empty: it can be shut down, with SIGTERM"
-                        : "WARNING: deal with the " + unchecked + " above before you shut down " + broker + " with SIGTERM. Nothing else is left on it"
+                        : "WARNING: deal with the " + unchecked + " above before you shut down " + broker
+                                + " with SIGTERM. Nothing else is left on it"
                                 + (unchecked.contains("dead letters") && !watch.isOwn()
                                         ? ". trijet takeover dead-letters copies the dead letters"
                                         : ""));
@@ -200,7 +213,7 @@ public final class TakeoverCommand {
             name = "dead-letters",
             description = "Copies the old brokers' dead letters into the same topics of this cluster. Can be repeated.")
     int deadLetters(@Mixin OldClusterOptions context) throws Failure {
-        var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::tell).run();
+        var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::report).run();
         return context.done(
                 Map.of("copied", copied),
                 copied.isEmpty()

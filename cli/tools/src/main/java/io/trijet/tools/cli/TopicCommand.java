@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
@@ -32,13 +33,13 @@ import picocli.CommandLine.Parameters;
         description = "Lists and changes topics.")
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
-    private static final String QUEUES =
-            "the number of queues on each broker name; if it is reduced," + " the other queues stay readable (default: 8, or the current number)";
+    private static final String QUEUES = "the number of queues on each broker name; if it is reduced,"
+            + " the other queues stay readable (default: 8, or the current number)";
     private static final int NEW_QUEUES = 8;
     private static final String RETENTION =
             "how long its messages are retained, such as 12h or 30d; default: the retention of the nodes' log";
-    private static final String SIZE =
-            "the space that its messages may use on each broker name," + " such as 10GiB; the oldest are deleted first; default: unlimited";
+    private static final String SIZE = "the space that its messages may use on each broker name,"
+            + " such as 10GiB; the oldest are deleted first; default: unlimited";
     private static final String EVERYWHERE = "also create an existing topic on the broker names that lack it";
 
     @Command(description = "Lists all topics with their queues.")
@@ -90,7 +91,8 @@ public final class TopicCommand {
         @Option(
                 names = "--type",
                 paramLabel = "TYPE",
-                description = "the message type that version 5 clients may send:" + " ${COMPLETION-CANDIDATES} (default: all except priorities)")
+                description = "the message type that version 5 clients may send:"
+                        + " ${COMPLETION-CANDIDATES} (default: all except priorities)")
         private Optional<Type> type = Optional.empty();
 
         enum Type {
@@ -152,7 +154,7 @@ public final class TopicCommand {
         var attributes = wanted.attributes();
         var cluster = context.admin();
         var change = wanted.change(topic, cluster.topicsByBroker());
-        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
+        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::report);
         // In one step, because repeating an interrupted command would not add the other broker names.
         if (change.before().isEmpty() && wanted.broker.isEmpty())
             cluster.createMissingTopic(change.after().firstEntry().getValue());
@@ -163,7 +165,7 @@ public final class TopicCommand {
         var row = Row.of(change.after(), false);
         var readable = row.readQueues() > row.writeQueues() ? " (consumers read " + row.readQueues() + ")" : "";
         var kept = wanted.retention.map(time -> ", retention " + time).orElse("")
-                + wanted.size.map(most -> ", retention size " + most).orElse("");
+                + wanted.size.map(limit -> ", retention size " + limit).orElse("");
         var where = change.after().size() < admin.leaders().size()
                 ? ", on " + String.join(", ", change.after().keySet()) + " only"
                 : "";
@@ -177,7 +179,7 @@ public final class TopicCommand {
                 .map(time -> ReservedTime.with(topic, time))
                 .orElse(topic);
         return size.flatMap(ReservedSize::canonical)
-                .map(most -> ReservedSize.with(timed, most))
+                .map(limit -> ReservedSize.with(timed, limit))
                 .orElse(timed);
     }
 
@@ -195,7 +197,7 @@ public final class TopicCommand {
             context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
             return mayLack ? ExitCode.DONE : ExitCode.NO;
         }
-        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
+        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::report);
         cluster.deleteTopic(topic);
         return context.done(new Deletion(topic, true), "topic " + topic + " deleted");
     }
@@ -204,7 +206,8 @@ public final class TopicCommand {
     record Deletion(String deleted, boolean existed) {}
 
     /// One queue, as it is shown.
-    record QueueRow(String group, int queue, long min, long max, long messages, long lastUpdate) {}
+    record QueueRow(
+            @JsonProperty("group") String brokerName, int queue, long min, long max, long messages, long lastUpdate) {}
 
     @Command(description = "Shows the offset range of each queue of a topic.")
     int status(@Mixin BrokerContext context, @Parameters(paramLabel = TOPIC) String topic) throws Failure {
@@ -221,7 +224,7 @@ public final class TopicCommand {
                 rows,
                 List.of("BROKER", "QUEUE", "MIN OFFSET", "MAX OFFSET", "MESSAGES", "LAST MESSAGE"),
                 (table, row) -> table.row(
-                        row.group(),
+                        row.brokerName(),
                         row.queue(),
                         row.min(),
                         row.max(),

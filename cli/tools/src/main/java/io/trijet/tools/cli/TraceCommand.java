@@ -7,7 +7,7 @@ import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.cli.MessageTrace.Copy;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "trace",
         description = {
             "Traces a message by the id or key that its producer knows.",
-            "Shows which nodes have it, whether it is safe, and which consumer groups received it." + " A message that was sent twice is shown twice. Exit code 1: not found."
+            "Shows which nodes have it, whether it is safe, and which consumer groups received it."
+                    + " A message that was sent twice is shown twice. Exit code 1: not found."
         })
 final class TraceCommand implements Callable<Integer> {
 
@@ -66,7 +67,7 @@ final class TraceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         var nodes = context.nodes();
-        var accounts = new LinkedHashMap<String, Optional<NodeAccount>>();
+        var accounts = new LinkedHashMap<String, Optional<ReplicationReport>>();
         Optional<String> answers = Optional.empty();
         for (var node : nodes.all(nodes.lab())) {
             var account = Nodes.replication(node.http());
@@ -93,13 +94,13 @@ final class TraceCommand implements Callable<Integer> {
     }
 
     private static MessageTrace trace(
-            ConsoleClient node, Map<String, Optional<NodeAccount>> accounts, FoundMessage message)
+            ConsoleClient node, Map<String, Optional<ReplicationReport>> accounts, FoundMessage message)
             throws Failure, InterruptedException {
         var known = accounts.values().stream().flatMap(Optional::stream).toList();
-        var leader = MessageTrace.leader(known, message.group());
+        var leader = MessageTrace.leader(known, message.brokerName());
         var copies = new ArrayList<Copy>();
         accounts.forEach((name, account) ->
-                copies.add(Copy.of(name, account.flatMap(each -> each.group(message.group())), leader, message)));
+                copies.add(Copy.of(name, account.flatMap(each -> each.shard(message.brokerName())), leader, message)));
         var deliveries = new ArrayList<MessageDelivery>();
         var topic = node.get("topic", Map.of("name", message.topic()), TopicPage.class);
         for (var consumer : topic.consumers()) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.answer.NodeAccount;
 import io.trijet.api.answer.NodeStatus;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
         header = "Show the nodes' versions; finish an upgrade",
         description = {
             "Shows the version of each node. Exit code 0:" + " nothing is left to do, 1: the upgrade is not finished.",
-            "With --finish the cluster starts using the features that only the new" + " version supports. Until then it can be rolled back to the previous version," + " node by node; afterwards nodes of that version are rejected."
+            "With --finish the cluster starts using the features that only the new"
+                    + " version supports. Until then it can be rolled back to the previous version,"
+                    + " node by node; afterwards nodes of that version are rejected."
         })
 public final class UpgradeCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -48,7 +50,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
 
     private static void finish(Nodes nodes) throws Failure, InterruptedException {
-        try (var node = nodes.toLeader(NodeAccount::newestFeatureLevel)
+        try (var node = nodes.toLeader(ReplicationReport::newestFeatureLevel)
                 .orElseThrow(() -> new Failure(
                         ExitCode.TRY_AGAIN, "no responding node has the new version", "upgrade the nodes first"))) {
             node.post("/v1/upgrade/finish", Map.of(), PATIENCE);
@@ -61,11 +63,12 @@ public final class UpgradeCommand implements Callable<Integer> {
         for (var node : nodes.all(nodes.lab())) {
             var page = Nodes.status(node.http());
             var replication = Nodes.replication(node.http());
-            level = Math.max(level, replication.map(NodeAccount::featureLevel).orElse(FIRST_LEVEL));
+            level = Math.max(
+                    level, replication.map(ReplicationReport::featureLevel).orElse(FIRST_LEVEL));
             versions.add(new Version(
                     node.node(),
                     page.map(NodeStatus::version).orElse(""),
-                    replication.map(NodeAccount::newestFeatureLevel).orElse(FIRST_LEVEL)));
+                    replication.map(ReplicationReport::newestFeatureLevel).orElse(FIRST_LEVEL)));
         }
         int newest =
                 versions.stream().mapToInt(Version::newestFeatureLevel).max().orElse(FIRST_LEVEL);

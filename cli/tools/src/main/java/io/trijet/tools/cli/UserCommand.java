@@ -74,7 +74,8 @@ public final class UserCommand {
         @Option(
                 names = "--save",
                 paramLabel = "FILE",
-                description = "write the access key and secret to this file, readable only by you," + " once the cluster has them (default: print them)")
+                description = "write the access key and secret to this file, readable only by you,"
+                        + " once the cluster has them (default: print them)")
         private Optional<Path> save = Optional.empty();
 
         /// Lets `change` give the user a secret, and then prints or saves the secret as requested.
@@ -82,7 +83,7 @@ public final class UserCommand {
             var value = value();
             if (save.isEmpty()) {
                 change.make(value);
-                return tell(context, user, value);
+                return report(context, user, value);
             }
             CredentialsFile.write(save.get(), new Credentials(user, value)).keepAfter(() -> change.make(value));
             return context.done(
@@ -106,7 +107,7 @@ public final class UserCommand {
         }
 
         /// As a file that clients, `mqadmin` and TRIJET_CREDENTIALS take.
-        private int tell(CommandContext context, String user, String value) {
+        private int report(CommandContext context, String user, String value) {
             var lines = new LinkedHashMap<String, String>();
             lines.put("accessKey", user);
             lines.put("secretKey", file.isEmpty() ? value : "as in " + file.get());
@@ -131,7 +132,8 @@ public final class UserCommand {
     @Command(
             description = {
                 "Lists all users with their roles.",
-                "For a user with two secrets it shows when each was last used," + " accurate to about a minute, and until when the old one is valid."
+                "For a user with two secrets it shows when each was last used,"
+                        + " accurate to about a minute, and until when the old one is valid."
             })
     int list(@Mixin BrokerContext context) throws Failure {
         var rows = context.users().accounts().stream().map(Row::of).toList();
@@ -155,7 +157,9 @@ public final class UserCommand {
                         row.formerSecretUntil()));
     }
 
-    @Command(description = "Creates a user, and prints its access key and secret" + " in the format of a client's credentials file.")
+    @Command(
+            description = "Creates a user, and prints its access key and secret"
+                    + " in the format of a client's credentials file.")
     int create(
             @Mixin BrokerContext context,
             @Mixin NewSecret secret,
@@ -182,19 +186,24 @@ public final class UserCommand {
     @Command(
             description = {
                 "Makes USER a super user with a new secret, for when no super user can log in any more.",
-                "Run it on the machine of any node, as the node's user or as root:" + " it needs the data directory that -c names, and no secret. A stopped node" + " applies the change when it starts. The node's log and audit log record it."
+                "Run it on the machine of any node, as the node's user or as root:"
+                        + " it needs the data directory that -c names, and no secret. A stopped node"
+                        + " applies the change when it starts. The node's log and audit log record it."
             })
     int recover(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
         var data = context.cluster()
                 .ownFile()
                 .orElseThrow(() -> new Failure(
-                        ExitCode.USAGE, "the location of the node's data directory is unknown", "specify the node's configuration file with -c FILE"))
+                        ExitCode.USAGE,
+                        "the location of the node's data directory is unknown",
+                        "specify the node's configuration file with -c FILE"))
                 .data();
         return secret.give(context, user, value -> {
             if (!new SuperUserRequest(data).make(new Credentials(user, value)))
-                context.output.tell(
-                        "the node has not applied the request yet: it will as soon as it" + " is running and its cluster has a leader; until then, deleting " + data.resolve(SuperUserFile.NAME) + " cancels it");
+                context.output.report("the node has not applied the request yet: it will as soon as it"
+                        + " is running and its cluster has a leader; until then, deleting "
+                        + data.resolve(SuperUserFile.NAME) + " cancels it");
         });
     }
 
@@ -202,7 +211,8 @@ public final class UserCommand {
             description = {
                 "Replaces a user's roles with these.",
                 "Example: trijet user roles ann developers readers",
-                "The user has the permissions of all its roles, in addition to its own policies." + " 'trijet acl allow Role:developers ...' creates a role."
+                "The user has the permissions of all its roles, in addition to its own policies."
+                        + " 'trijet acl allow Role:developers ...' creates a role."
             })
     int roles(
             @Mixin BrokerContext context,

@@ -15,7 +15,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "verify",
         header = "Compare every acknowledged message with every replica",
-        description = "Compares every acknowledged message with every live replica." + " Exit code 0: all are present, 1: some are lost or replicas differ.")
+        description = "Compares every acknowledged message with every live replica."
+                + " Exit code 0: all are present, 1: some are lost or replicas differ.")
 public final class VerifyCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
@@ -24,7 +25,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        context.output.tell("reading every message back from every live replica ...");
+        context.output.report("reading every message back from every live replica ...");
         try (var lab = context.connections.lab()) {
             var verdict = lab.post("/v1/verify", Map.of(), Verification.class, PATIENCE);
             context.output.print(verdict, () -> toText(verdict));

@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "zone",
         header = "Acknowledge in one zone while the other is down, and return to two",
-        description =
-                "For clusters with ack-zones = 2. Each node stores this setting" + " separately, so repeat the command for nodes that were down.")
+        description = "For clusters with ack-zones = 2. Each node stores this setting"
+                + " separately, so repeat the command for nodes that were down.")
 public final class ZoneCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
 
@@ -36,7 +36,8 @@ public final class ZoneCommand {
 
     @Command(
             description = {
-                "Lets leaders acknowledge messages that only their own zone has." + " If that zone is also lost, these messages are lost.",
+                "Lets leaders acknowledge messages that only their own zone has."
+                        + " If that zone is also lost, these messages are lost.",
                 "Exit code 0: every node that responds is relaxed."
             })
     int relax(@Mixin NodesContext context) throws Failure, InterruptedException {
@@ -53,7 +54,8 @@ public final class ZoneCommand {
 
     @Command(
             description = {
-                "Makes leaders wait for two zones again. Rejected while" + " any broker name lacks in-sync replicas in two zones.",
+                "Makes leaders wait for two zones again. Rejected while"
+                        + " any broker name lacks in-sync replicas in two zones.",
                 "Exit code 0: every node enforces it; 1: some may still be relaxed."
             })
     int enforce(
@@ -77,7 +79,7 @@ public final class ZoneCommand {
     private static Outcome change(List<ClusterStatus.Answer> answers, boolean isRelaxed)
             throws Failure, InterruptedException {
         var outcome = new Outcome(isRelaxed, new ArrayList<>(), new TreeMap<>());
-        var refusal = Optional.<Failure>empty();
+        var rejection = Optional.<Failure>empty();
         for (var answer : answers) {
             var node = answer.node();
             if (answer.replication().isEmpty()) {
@@ -88,12 +90,12 @@ public final class ZoneCommand {
                 api.post(isRelaxed ? "/v1/zones/relax" : "/v1/zones/enforce", Map.of(), PATIENCE);
                 outcome.changed.add(node.node());
             } catch (Failure e) {
-                refusal = Optional.of(e);
+                rejection = Optional.of(e);
                 outcome.missed.put(node.node(), String.valueOf(e.getMessage()));
             }
         }
         if (!outcome.changed.isEmpty()) return outcome;
-        throw refusal.orElseGet(
-                () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows which nodes are queried"));
+        throw rejection.orElseGet(() -> new Failure(
+                ExitCode.UNREACHABLE, "no node is responding", "trijet status shows which nodes are queried"));
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.answer.NodeAccount.ZoneAccount;
-import io.trijet.tools.cli.ClusterStatus.Group;
+import io.trijet.api.answer.ReplicationReport.ZoneReport;
 import io.trijet.tools.cli.ClusterStatus.Replica;
+import io.trijet.tools.cli.ClusterStatus.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,41 +23,41 @@ record ZoneTolerance(
         Map<String, List<String>> stopsSends,
         List<String> inOneZone) {
     /// `isKnown`: the leader of every group has answered. `accounts` are by node.
-    static ZoneTolerance of(List<Group> groups, Map<String, ZoneAccount> accounts, boolean isKnown) {
+    static ZoneTolerance of(List<Shard> shards, Map<String, ZoneReport> accounts, boolean isKnown) {
         var ofNodes = new TreeMap<String, String>();
         accounts.values().forEach(account -> ofNodes.putAll(account.ofNodes()));
-        var inOneZone = groups.stream()
-                .filter(group -> zoneCount(inSync(group), ofNodes) < 2)
-                .map(Group::group)
+        var inOneZone = shards.stream()
+                .filter(shard -> zoneCount(inSync(shard), ofNodes) < 2)
+                .map(Shard::brokerName)
                 .toList();
         var all = new ZoneTolerance(ofNodes, new ArrayList<>(), new TreeMap<>(), new TreeMap<>(), inOneZone);
         boolean arePlaced =
-                groups.stream().flatMap(group -> inSync(group).stream()).allMatch(ofNodes::containsKey);
+                shards.stream().flatMap(shard -> inSync(shard).stream()).allMatch(ofNodes::containsKey);
         var strict = accounts.entrySet().stream()
                 .filter(own -> own.getValue().ackZones() > 1 && !own.getValue().relaxed())
                 .map(Map.Entry::getKey)
                 .toList();
         if (isKnown && arePlaced)
             for (var zone : new TreeSet<>(ofNodes.values()))
-                all.judge(zone, groups, strict.stream().anyMatch(node -> !zone.equals(ofNodes.get(node))));
+                all.judge(zone, shards, strict.stream().anyMatch(node -> !zone.equals(ofNodes.get(node))));
         return all;
     }
 
-    private void judge(String zone, List<Group> groups, boolean needsTwo) {
-        for (var group : groups) {
-            var left = inSync(group).stream()
+    private void judge(String zone, List<Shard> shards, boolean needsTwo) {
+        for (var shard : shards) {
+            var left = inSync(shard).stream()
                     .filter(node -> !zone.equals(ofNodes.get(node)))
                     .toList();
-            if (2 * left.size() <= FailureTolerance.voters(group).size())
-                mustNotFail.computeIfAbsent(zone, _ -> new ArrayList<>()).add(group.group());
+            if (2 * left.size() <= FailureTolerance.voters(shard).size())
+                mustNotFail.computeIfAbsent(zone, _ -> new ArrayList<>()).add(shard.brokerName());
             else if (needsTwo && zoneCount(left, ofNodes) < 2)
-                stopsSends.computeIfAbsent(zone, _ -> new ArrayList<>()).add(group.group());
+                stopsSends.computeIfAbsent(zone, _ -> new ArrayList<>()).add(shard.brokerName());
         }
         if (!mustNotFail.containsKey(zone) && !stopsSends.containsKey(zone)) mayFail.add(zone);
     }
 
-    private static List<String> inSync(Group group) {
-        return FailureTolerance.voters(group).stream()
+    private static List<String> inSync(Shard shard) {
+        return FailureTolerance.voters(shard).stream()
                 .filter(FailureTolerance::counts)
                 .map(Replica::node)
                 .toList();
@@ -77,8 +77,8 @@ record ZoneTolerance(
             return List.of("the cluster can tolerate the failure of any one zone");
         var text = new ArrayList<String>();
         mayFail.forEach(zone -> text.add("the cluster can tolerate the failure of zone " + zone));
-        mustNotFail.forEach((zone, names) ->
-                text.add("zone " + zone + " must not fail now: " + String.join(", ", names) + " would become unavailable"));
+        mustNotFail.forEach((zone, names) -> text.add(
+                "zone " + zone + " must not fail now: " + String.join(", ", names) + " would become unavailable"));
         stopsSends.forEach((zone, names) -> text.add(
                 "without zone " + zone + ", sends to " + String.join(", ", names) + " fail until 'trijet zone relax'"));
         return text;

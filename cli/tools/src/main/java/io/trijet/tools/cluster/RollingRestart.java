@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cluster;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes,
         List<String> names();
 
         /// What the node says of its groups (`GET /v1/replication`); empty if it does not answer.
-        Optional<NodeAccount> replication(String node) throws InterruptedException;
+        Optional<ReplicationReport> replication(String node) throws InterruptedException;
 
         /// Has the node transfer its leadership, wait at most `linger` for clients to move to other nodes, and
         /// then stop accepting requests.
@@ -48,7 +48,8 @@ public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes,
     }
 
     private void restart(String node) throws E, InterruptedException {
-        progress.accept(node + ": transferring leadership, and waiting at most " + LINGER.toSeconds() + " s for clients to move");
+        progress.accept(node + ": transferring leadership, and waiting at most " + LINGER.toSeconds()
+                + " s for clients to move");
         nodes.drain(node, LINGER);
         progress.accept(node + ": stopping");
         nodes.stop(node);
@@ -68,7 +69,7 @@ public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes,
     }
 
     private boolean isSettled() throws InterruptedException {
-        var accounts = new ArrayList<NodeAccount>();
+        var accounts = new ArrayList<ReplicationReport>();
         for (var node : nodes.names()) {
             var account = nodes.replication(node);
             if (account.isEmpty()) return false;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cluster;
 
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import java.util.List;
 
 /// Decides from all nodes' reports on their shards whether a cluster is stable. Pure.
@@ -11,18 +11,18 @@ public final class SettledRule {
 
     /// True if every shard has one leader that all nodes know, all replicas are in sync, and no node rejects
     /// clients, as one does briefly after it has regained a majority.
-    public static boolean isSettled(List<NodeAccount> accounts) {
+    public static boolean isSettled(List<ReplicationReport> accounts) {
         return !accounts.isEmpty()
-                && !accounts.getFirst().groups().isEmpty()
+                && !accounts.getFirst().shards().isEmpty()
                 && accounts.stream().noneMatch(account -> account.doors().equals("shut"))
-                && accounts.getFirst().groups().stream().allMatch(group -> isSettled(group.group(), accounts));
+                && accounts.getFirst().shards().stream().allMatch(shard -> isSettled(shard.brokerName(), accounts));
     }
 
-    private static boolean isSettled(String group, List<NodeAccount> accounts) {
+    private static boolean isSettled(String shard, List<ReplicationReport> accounts) {
         var rows = accounts.stream()
-                .flatMap(account -> account.group(group).stream())
+                .flatMap(account -> account.shard(shard).stream())
                 .toList();
-        var leading = rows.stream().filter(GroupAccount::leads).toList();
+        var leading = rows.stream().filter(ShardReport::leads).toList();
         if (rows.size() != accounts.size() || leading.size() != 1) return false;
         var leader = leading.getFirst();
         return leader.leader().isPresent()

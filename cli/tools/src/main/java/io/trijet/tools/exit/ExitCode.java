@@ -11,7 +11,7 @@ public final class ExitCode {
     public static final int INTERNAL = 70;
     /// No leader, not enough replicas, timed out.
     public static final int TRY_AGAIN = 75;
-    public static final int REFUSED = 77;
+    public static final int REJECTED = 77;
     public static final int CONFIGURATION = 78;
 
     private ExitCode() {}

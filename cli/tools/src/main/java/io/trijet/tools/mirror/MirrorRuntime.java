@@ -49,7 +49,8 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
     /// A time-out ends the connection, as the node may hang.
     private CompletableFuture<Frame> ask(PipelinedClient client, Address to, MirrorLink.Call call) {
         var timeout = thread.schedule(
-                () -> client.end(new IOException("no response within " + Duration.ofNanos(call.timeoutNanos()).toSeconds() + " s")),
+                () -> client.end(new IOException("no response within "
+                        + Duration.ofNanos(call.timeoutNanos()).toSeconds() + " s")),
                 call.timeoutNanos(),
                 TimeUnit.NANOSECONDS);
         return client.ask(call.code(), call.fields(), call.body())

@@ -34,10 +34,11 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         var stranded = stranded(topics, reader.ours());
         if (!stranded.isEmpty())
             throw new Failure(
-                    ExitCode.REFUSED,
-                    "producers of these topics have no broker other than " + broker + ", or their keys would move to other queues: "
-                            + String.join(", ", stranded),
-                    "trijet takeover copy creates them in this cluster, trijet takeover move TOPIC" + " moves an ordered topic, and --unused TOPIC skips a topic without producers");
+                    ExitCode.REJECTED,
+                    "producers of these topics have no broker other than " + broker
+                            + ", or their keys would move to other queues: " + String.join(", ", stranded),
+                    "trijet takeover copy creates them in this cluster, trijet takeover move TOPIC"
+                            + " moves an ordered topic, and --unused TOPIC skips a topic without producers");
         wipe();
     }
 
@@ -141,7 +142,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         if (address == null)
             throw new Failure(
                     ExitCode.USAGE,
-                    "old broker " + broker + " does not exist; the old cluster has " + String.join(", ", leaders.keySet()),
+                    "old broker " + broker + " does not exist; the old cluster has "
+                            + String.join(", ", leaders.keySet()),
                     "trijet takeover plan lists them");
         return address;
     }

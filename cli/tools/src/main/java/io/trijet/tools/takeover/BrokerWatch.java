@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public record BrokerWatch(
         BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
     /// Topics whose routes are looked at each time: whatever opens the broker opens all, or goes on for long.
-    private static final int MOST = 200;
+    private static final int MAX = 200;
 
     private static final Duration LOOK = Duration.ofSeconds(5);
 
@@ -39,9 +39,9 @@ public record BrokerWatch(
         var topics = gate.topics(reader);
         Collections.shuffle(topics);
         // Each of ours is opened and closed by itself.
-        int most = isOwn ? topics.size() : MOST;
+        int max = isOwn ? topics.size() : MAX;
         return Remainder.of(
-                reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(most, topics.size()))));
+                reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(max, topics.size()))));
     }
 
     /// Fails if the broker is open at the start, unless it `wasClosed` by an operator: `BrokerGate` decides whether
@@ -52,7 +52,7 @@ public record BrokerWatch(
         var open = look().openTopics();
         if (!open.isEmpty() && (isOwn || !wasClosed))
             throw new Failure(
-                    ExitCode.REFUSED,
+                    ExitCode.REJECTED,
                     gate.broker() + " is open to producers" + (isOwn ? " of " + String.join(", ", open) : ""),
                     isOwn
                             ? "trijet takeover back closes it, except for topics that have moved or exist only in this cluster"

@@ -74,7 +74,10 @@ final class CarriedSettings {
                     values + "set " + known.key + " in each node's file, and restart the nodes");
         if (theirs.size() > 1 || isShorter)
             return new Difference(
-                    known.name, there, Remedy.BY_HAND, values + "choose a value with trijet config set " + known.key + "=...");
+                    known.name,
+                    there,
+                    Remedy.BY_HAND,
+                    values + "choose a value with trijet config set " + known.key + "=...");
         return isSame(known, own, known.usual)
                 ? new Difference(known.name, there, Remedy.CARRIED, values + "copy carries it over")
                 : new Difference(known.name, there, Remedy.IF_REPLACING, values + "copy --replace carries it over");

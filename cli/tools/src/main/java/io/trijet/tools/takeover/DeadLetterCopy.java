@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /// Progress is stored on the old broker, as the offset of a system group, so the copy can be repeated. After an
 /// interruption up to 32 messages are duplicated.
 public record DeadLetterCopy(InventoryReader old, RemoteCluster own, Consumer<String> progress) {
-    private static final int MOST_AT_ONCE = 32;
+    private static final int MAX_AT_ONCE = 32;
     private static final int COMPRESSION = MessageSysFlag.COMPRESSED | MessageSysFlag.COMPRESSION_MASK;
     /// With these properties a copy would wait for its delivery time or its transaction again, or be rejected.
     private static final List<String> OVER = List.of(
@@ -95,7 +95,7 @@ public record DeadLetterCopy(InventoryReader old, RemoteCluster own, Consumer<St
     private Frame pull(Address from, MessageQueue queue, long offset) throws Failure {
         var fields = InventoryReader.ofCopier(queue)
                 .add("queueOffset", offset)
-                .add("maxMsgNums", MOST_AT_ONCE)
+                .add("maxMsgNums", MAX_AT_ONCE)
                 .add("sysFlag", PullSysFlag.SUBSCRIPTION)
                 .add("commitOffset", 0)
                 .add("suspendTimeoutMillis", 0)

@@ -19,7 +19,7 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.Refusal;
+import io.trijet.tools.wire.ErrorResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -81,11 +81,11 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
 
     /// A Trijet broker reports the number itself.
     private long undecided(Address address, Map<String, String> runtime) throws Failure {
-        var told = runtime.getOrDefault("undecidedTransactions", "");
-        if (told.matches("[0-9]{1,18}")) return Long.parseLong(told);
+        var reported = runtime.getOrDefault("undecidedTransactions", "");
+        if (reported.matches("[0-9]{1,18}")) return Long.parseLong(reported);
         if (runtime.containsKey("refusals"))
             throw new Failure(
-                    ExitCode.REFUSED, address + " does not report its undecided transactions", "upgrade that node");
+                    ExitCode.REJECTED, address + " does not report its undecided transactions", "upgrade that node");
         return lag(address, SystemNames.TRANSACTION_GROUP).getOrDefault(Names.HALF_TOPIC, 0L);
     }
 
@@ -213,12 +213,12 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
 
     /// Brokers of version 4 answer with all of them, whatever is asked for.
     private SortedMap<String, JsonObject> pages(
-            Address address, int code, String from, String most, Function<JsonObject, String> table) throws Failure {
+            Address address, int code, String from, String max, Function<JsonObject, String> table) throws Failure {
         var all = new TreeMap<String, JsonObject>();
         int before = -1;
         while (all.size() > before) {
             before = all.size();
-            var fields = Fields.builder().add(from, before).add(most, PAGE).build();
+            var fields = Fields.builder().add(from, before).add(max, PAGE).build();
             var body = JsonObject.asObject("the answer", cluster.ask(address, code, fields));
             var entries =
                     body.object(table.apply(body)).map(JsonObject::members).orElse(List.of());
@@ -309,9 +309,9 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     private SortedMap<String, List<ClientConnection>> producers(SortedMap<String, Address> leaders) throws Failure {
         var producers = new TreeMap<String, List<ClientConnection>>();
         for (var address : leaders.values()) {
-            var told = whereKnown(() -> cluster.ask(address, RequestCode.GET_ALL_PRODUCER_INFO, Fields.NONE));
-            if (told.isEmpty()) continue;
-            var groups = JsonObject.asObject("producers", told.get())
+            var reported = whereKnown(() -> cluster.ask(address, RequestCode.GET_ALL_PRODUCER_INFO, Fields.NONE));
+            if (reported.isEmpty()) continue;
+            var groups = JsonObject.asObject("producers", reported.get())
                     .object("data")
                     .map(JsonObject::members)
                     .orElse(List.of());
@@ -327,14 +327,14 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
 
     /// A question to a broker.
     @FunctionalInterface
-    interface Question<T> {
+    interface Query<T> {
         T ask() throws Failure;
     }
 
     /// For optional information: empty if the broker returns an error, unless it is only busy.
-    static <T> Optional<T> whereKnown(Question<T> question) throws Failure {
+    static <T> Optional<T> whereKnown(Query<T> query) throws Failure {
         try {
-            return Optional.of(question.ask());
+            return Optional.of(query.ask());
         } catch (Failure e) {
             if (isPassing(e)) throw e;
             return Optional.empty();
@@ -342,10 +342,10 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     }
 
     /// Empty only if the broker responds with `none`. Any other error says nothing about what exists.
-    static <T> Optional<T> ifPresent(int none, Question<T> question) throws Failure {
+    static <T> Optional<T> ifPresent(int none, Query<T> query) throws Failure {
         try {
-            return Optional.of(question.ask());
-        } catch (Refusal e) {
+            return Optional.of(query.ask());
+        } catch (ErrorResponse e) {
             if (e.responseCode() != none) throw e;
             return Optional.empty();
         }

@@ -86,7 +86,11 @@ public final class MetadataCopy {
             var name = user.name();
             if (known.contains(name)) add(Outcome.EQUAL, "user", name, "keeps its secret in this cluster");
             else if (user.password().isEmpty()) {
-                add(Outcome.REFUSED, "user", name, "the old cluster does not return its secret: use a super user (--from-user-file)");
+                add(
+                        Outcome.REFUSED,
+                        "user",
+                        name,
+                        "the old cluster does not return its secret: use a super user (--from-user-file)");
                 continue;
             } else {
                 users.create(user);
@@ -185,7 +189,8 @@ public final class MetadataCopy {
         var later = topics.stream().filter(isReadFirst).toList();
         if (later.isEmpty()) return;
         var wait = routesLast.plus(REBALANCES_EVERY);
-        progress.accept("waiting " + wait.toSeconds() + " s for broadcasting consumers to discover the new queues before producers do ...");
+        progress.accept("waiting " + wait.toSeconds()
+                + " s for broadcasting consumers to discover the new queues before producers do ...");
         Thread.sleep(wait);
         here.putTopicsEverywhere(later);
     }

@@ -46,8 +46,8 @@ record OldUsers(RemoteCluster cluster, Collection<Address> brokers) {
             if (!Boolean.parseBoolean(cluster.settings(broker).get("aclEnable"))) continue;
             InventoryReader.whereKnown(
                             () -> cluster.ask(broker, RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG, Fields.NONE))
-                    .map(told ->
-                            JsonObject.asObject("accounts", told).list("plainAccessConfigs", PlainAccount::fromJson))
+                    .map(reported -> JsonObject.asObject("accounts", reported)
+                            .list("plainAccessConfigs", PlainAccount::fromJson))
                     .ifPresent(accounts::addAll);
         }
         return accounts;

@@ -57,7 +57,8 @@ public final class OrderedMove {
         for (var broker : old.oldLeaders().entrySet())
             for (var known : old.topics(broker.getValue()))
                 if (known.name().equals(topic)) there.put(broker.getKey(), new OldTopic(broker.getValue(), known));
-        if (there.isEmpty()) throw new Failure(ExitCode.USAGE, "no old broker has topic " + topic, "see trijet takeover plan");
+        if (there.isEmpty())
+            throw new Failure(ExitCode.USAGE, "no old broker has topic " + topic, "see trijet takeover plan");
         if (Permission.isReadable(here.permission())) {
             release();
             progress.accept(topic + " has already moved");
@@ -80,7 +81,8 @@ public final class OrderedMove {
         awaitConsumers(ignored);
         put(here, Permission.READ_WRITE);
         release();
-        progress.accept("consumers will read " + topic + " from this cluster after their next route update, within 50 s");
+        progress.accept(
+                "consumers will read " + topic + " from this cluster after their next route update, within 50 s");
     }
 
     private TopicConfig here() throws Failure {
@@ -96,7 +98,8 @@ public final class OrderedMove {
 
     private void pause(TopicConfig here) throws Failure, InterruptedException {
         for (var nameServer : present()) awaitBrokers(nameServer, this::isKnownHere);
-        progress.accept("sends to " + topic + " will fail for up to " + routesLast.toSeconds() + " s. If this command is interrupted, they fail until it is run again");
+        progress.accept("sends to " + topic + " will fail for up to " + routesLast.toSeconds()
+                + " s. If this command is interrupted, they fail until it is run again");
         changeOver(here);
         awaitProducers(here);
     }
@@ -148,7 +151,9 @@ public final class OrderedMove {
         while (System.nanoTime() - since < routesLast.toNanos()) {
             Thread.sleep(LOOK);
             if (isChangedOver(here)) continue;
-            progress.accept("a name server directed producers of " + topic + " to the old brokers again: it is being corrected," + " but messages sent meanwhile may be out of order");
+            progress.accept(
+                    "a name server directed producers of " + topic + " to the old brokers again: it is being corrected,"
+                            + " but messages sent meanwhile may be out of order");
             changeOver(here);
             since = System.nanoTime();
         }
@@ -170,7 +175,8 @@ public final class OrderedMove {
         }
         var absent = old.cluster().absent();
         if (!absent.isEmpty())
-            progress.accept("run this again once these name servers respond, because they may direct producers of " + topic + " to the old brokers: " + absent);
+            progress.accept("run this again once these name servers respond, because they may direct producers of "
+                    + topic + " to the old brokers: " + absent);
     }
 
     private boolean isOpenThere(Address nameServer) throws Failure {
@@ -207,14 +213,14 @@ public final class OrderedMove {
     }
 
     private void awaitConsumers(Set<String> ignored) throws Failure, InterruptedException {
-        var told = new TreeMap<String, Long>();
+        var reported = new TreeMap<String, Long>();
         while (true) {
             try {
                 var left = old.lagOf(topic);
                 left.keySet().removeAll(ignored);
                 if (left.isEmpty()) return;
-                if (!left.equals(told)) progress.accept("backlog on the old brokers, by group: " + left);
-                told = left;
+                if (!left.equals(reported)) progress.accept("backlog on the old brokers, by group: " + left);
+                reported = left;
             } catch (Failure e) {
                 if (e.code() != ExitCode.TRY_AGAIN) throw e;
                 progress.accept("the remaining backlog is not known yet: " + e.getMessage());

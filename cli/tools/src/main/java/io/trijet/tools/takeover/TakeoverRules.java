@@ -72,7 +72,9 @@ final class TakeoverRules {
                     Verdict.DIFFERS,
                     "topic",
                     topic.name(),
-                    "ordered: move it separately with trijet takeover move " + topic.name() + " --pause. Sends to it then fail for up to 35 s. Without --pause no send fails," + " but order is preserved only if each key has one producer");
+                    "ordered: move it separately with trijet takeover move " + topic.name()
+                            + " --pause. Sends to it then fail for up to 35 s. Without --pause no send fails,"
+                            + " but order is preserved only if each key has one producer");
         return new Finding(Verdict.WORKS, "topic", topic.name(), topic.writeQueues() + " queues on each broker name");
     }
 
@@ -120,7 +122,9 @@ final class TakeoverRules {
                     "consumers",
                     name,
                     consumer.totalLag() + " messages to read"
-                            + (consumer.clients().isEmpty() ? ", and no consumer is connected" : ": " + time(consumer))));
+                            + (consumer.clients().isEmpty()
+                                    ? ", and no consumer is connected"
+                                    : ": " + time(consumer))));
         return findings;
     }
 
@@ -158,7 +162,8 @@ final class TakeoverRules {
                     "delayed messages and retries",
                     broker.name(),
                     delayed.values().stream().mapToLong(Long::longValue).sum()
-                            + " pending, the last for up to the time of delay level " + delayed.lastKey() + " (2 h for level 18 of 18)"));
+                            + " pending, the last for up to the time of delay level " + delayed.lastKey()
+                            + " (2 h for level 18 of 18)"));
         if (broker.timed() > 0)
             findings.add(new Finding(
                     Verdict.PENDING,

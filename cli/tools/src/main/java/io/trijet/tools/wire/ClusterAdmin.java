@@ -50,8 +50,8 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     private static final String TOPICS = "topicConfigList";
     private static final String GROUPS = "groupConfigList";
     private static final int PAGE = 2_000;
-    private static final int MOST_PASSES = 5;
-    private static final int MOST_PUT = 100;
+    private static final int MAX_PASSES = 5;
+    private static final int MAX_PUT = 100;
     private static final Duration PUTS_WITHIN = Duration.ofMinutes(2);
 
     public ClusterAdmin {
@@ -146,7 +146,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// Made, or changed to this, on every leader.
     public void createTopic(String topic, int queues, int permission) throws Failure {
-        tellAll(
+        broadcast(
                 RequestCode.UPDATE_AND_CREATE_TOPIC,
                 fields(TopicConfig.of(topic, queues, permission)).build(),
                 Response.NO_BODY);
@@ -186,7 +186,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     }
 
     public void deleteTopic(String topic) throws Failure {
-        tellAll(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic), Response.NO_BODY);
+        broadcast(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic), Response.NO_BODY);
         // Brokers of other clusters that are registered here may have a topic with this name, too.
         var fields = Fields.of("topic", topic, "trijetOwnBrokers", "true");
         ask(nameServers, RequestCode.DELETE_TOPIC_IN_NAMESRV, fields, ignored -> "");
@@ -231,9 +231,9 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
             throws Failure, InterruptedException {
         long began = System.nanoTime();
         for (int done = 0; done < configs.size(); ) {
-            var part = configs.subList(done, Math.min(configs.size(), done + MOST_PUT));
+            var part = configs.subList(done, Math.min(configs.size(), done + MAX_PUT));
             try {
-                tellAll(code, Fields.NONE, list(member, part));
+                broadcast(code, Fields.NONE, list(member, part));
                 done += part.size();
                 began = System.nanoTime();
             } catch (Failure e) {
@@ -264,12 +264,12 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     }
 
     public void createGroup(GroupConfig group) throws Failure {
-        tellAll(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group.encode());
+        broadcast(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group.encode());
     }
 
     /// Whether a group of the remoting protocol pulls or pops a topic.
     public void setRequestMode(RequestModeSetting setting) throws Failure {
-        tellAll(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
+        broadcast(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
     }
 
     public void deleteGroup(String group, boolean cleanOffsets) throws Failure {
@@ -277,7 +277,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
                 .add("groupName", group)
                 .add("cleanOffset", cleanOffsets)
                 .build();
-        tellAll(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields, Response.NO_BODY);
+        broadcast(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields, Response.NO_BODY);
     }
 
     /// How far the group is in every queue of every broker.
@@ -360,7 +360,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     private static <T> SortedMap<String, T> allPages(
             Function<T, String> name, PageReader<T> reader, List<Address> leaders, String broker) throws Failure {
         var all = new TreeMap<String, T>();
-        for (int pass = 0; pass < MOST_PASSES; pass++) {
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
             var first = reader.read(leaders, broker, 0);
             var page = first;
             int seen = 0;
@@ -376,7 +376,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     }
 
     /// Sends the request to each broker name's leader, which applies it to that broker name.
-    private void tellAll(int code, Fields fields, MemorySegment body) throws Failure {
+    private void broadcast(int code, Fields fields, MemorySegment body) throws Failure {
         for (var leader : leaders().entrySet()) {
             var named = of(leader.getKey()).addAll(fields).build();
             requests().success(List.of(leader.getValue()), code, named, body);

@@ -49,7 +49,8 @@ public final class OwnCredentials {
     }
 
     private static CallerIdentity identityOf(Optional<Credentials> user) {
-        return new CallerIdentity(user, ClientTls.context(), "specify its issuer's certificate with TRIJET_TLS_TRUST=FILE");
+        return new CallerIdentity(
+                user, ClientTls.context(), "specify its issuer's certificate with TRIJET_TLS_TRUST=FILE");
     }
 
     /// Another user from this process.

@@ -62,13 +62,14 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         throw new Failure(
                 ExitCode.UNREACHABLE,
                 "no server is responding (" + String.join("; ", troubles) + ")",
-                "is the cluster up, and can this machine reach it?" + " Specify it with --cluster, --namesrv or NAMESRV_ADDR");
+                "is the cluster up, and can this machine reach it?"
+                        + " Specify it with --cluster, --namesrv or NAMESRV_ADDR");
     }
 
     /// The answer of that node, if it is a success.
     public static Frame checked(Address address, int code, Frame answer) throws Failure {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
-        throw new Refusal(exitCodeFor(answer.code()), code, answer, hintFor(address, answer));
+        throw new ErrorResponse(exitCodeFor(answer.code()), code, answer, hintFor(address, answer));
     }
 
     private static String hintFor(Address address, Frame answer) {
@@ -76,7 +77,8 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         // RocketMQ's code and words for a user that does not exist.
         return String.valueOf(answer.remark()).contains("is not exist")
                 ? "trijet user list shows the users"
-                : "specify an authorized user: TRIJET_CREDENTIALS=FILE" + " with the lines 'accessKey: ...' and 'secretKey: ...'";
+                : "specify an authorized user: TRIJET_CREDENTIALS=FILE"
+                        + " with the lines 'accessKey: ...' and 'secretKey: ...'";
     }
 
     private static int exitCodeFor(int responseCode) {
@@ -88,7 +90,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
             case ResponseCode.TOPIC_NOT_EXIST,
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
                     ResponseCode.QUERY_NOT_FOUND -> ExitCode.NO;
-            default -> ExitCode.REFUSED;
+            default -> ExitCode.REJECTED;
         };
     }
 }

@@ -39,23 +39,23 @@ public record SettingsAdmin(List<Address> nodes) {
     public SortedMap<String, SortedMap<String, String>> checked(SortedMap<String, SortedMap<String, String>> wanted)
             throws Failure {
         var body = new ScopedSettings(0, wanted).encode();
-        return ScopedSettings.fromJson(Json.read(tell(RequestCode.CHECK_SETTINGS, Fields.NONE, body)))
+        return ScopedSettings.fromJson(Json.read(report(RequestCode.CHECK_SETTINGS, Fields.NONE, body)))
                 .scopes();
     }
 
     /// What the first of these nodes that answers lets operators create.
     public CatalogLimits limits() throws Failure {
-        var body = tell(RequestCode.GET_BROKER_CONFIG, Fields.NONE, Response.NO_BODY);
+        var body = report(RequestCode.GET_BROKER_CONFIG, Fields.NONE, Response.NO_BODY);
         return CatalogLimits.of(
                 ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));
     }
 
     /// All of it or nothing.
     public void change(SettingScope scope, SettingsChange change) throws Failure {
-        tell(RequestCode.CHANGE_SETTINGS, Fields.of("scope", scope.toString()), change.encode());
+        report(RequestCode.CHANGE_SETTINGS, Fields.of("scope", scope.toString()), change.encode());
     }
 
-    private MemorySegment tell(int code, Fields fields, MemorySegment body) throws Failure {
+    private MemorySegment report(int code, Fields fields, MemorySegment body) throws Failure {
         return Requests.own().success(nodes, code, fields, body).body();
     }
 }

@@ -40,16 +40,16 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     public void create(UserInfo user) throws Failure {
-        tell(RequestCode.AUTH_CREATE_USER, Fields.of(USER, user.name()), user);
+        report(RequestCode.AUTH_CREATE_USER, Fields.of(USER, user.name()), user);
     }
 
     public void update(UserInfo user) throws Failure {
-        tell(RequestCode.AUTH_UPDATE_USER, Fields.of(USER, user.name()), user);
+        report(RequestCode.AUTH_UPDATE_USER, Fields.of(USER, user.name()), user);
     }
 
     /// Another secret; the one before stays valid for `overlap`.
     public void rotate(String user, String secret, Duration overlap) throws Failure {
-        tell(
+        report(
                 RequestCode.AUTH_ROTATE_SECRET,
                 Fields.builder()
                         .add(USER, user)
@@ -59,16 +59,16 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     public void finishRotation(String user) throws Failure {
-        tell(RequestCode.AUTH_FINISH_ROTATION, Fields.of(USER, user), Response.NO_BODY);
+        report(RequestCode.AUTH_FINISH_ROTATION, Fields.of(USER, user), Response.NO_BODY);
     }
 
     public void delete(String user) throws Failure {
-        tell(RequestCode.AUTH_DELETE_USER, Fields.of(USER, user), Response.NO_BODY);
+        report(RequestCode.AUTH_DELETE_USER, Fields.of(USER, user), Response.NO_BODY);
     }
 
     /// These are all roles of the user from now on.
     public void giveRoles(String user, List<String> roles) throws Failure {
-        tell(RequestCode.AUTH_GIVE_ROLES, Fields.of(USER, user, "roles", String.join(",", roles)), Response.NO_BODY);
+        report(RequestCode.AUTH_GIVE_ROLES, Fields.of(USER, user, "roles", String.join(",", roles)), Response.NO_BODY);
     }
 
     /// Of users and of roles, without what a user may do by its roles.
@@ -82,32 +82,35 @@ public record UserAdmin(List<Address> nodes) {
 
     /// Adds these entries, each instead of the one that has its resource.
     public void put(Acl entries) throws Failure {
-        tell(RequestCode.AUTH_CREATE_ACL, Fields.of(SUBJECT, AclInfo.subjectOf(entries.user())), new AclInfo(entries));
+        report(
+                RequestCode.AUTH_CREATE_ACL,
+                Fields.of(SUBJECT, AclInfo.subjectOf(entries.user())),
+                new AclInfo(entries));
     }
 
     /// Removes the entry for a resource; all of the user if it is empty.
     public void removeAcl(String user, String resource) throws Failure {
         var fields = Fields.builder().add(SUBJECT, AclInfo.subjectOf(user));
         if (!resource.isEmpty()) fields.add("resource", resource);
-        tell(RequestCode.AUTH_DELETE_ACL, fields.build(), Response.NO_BODY);
+        report(RequestCode.AUTH_DELETE_ACL, fields.build(), Response.NO_BODY);
     }
 
     /// Removes the entry for a resource from those that decide only where no other does.
     public void removeDefault(String user, String resource) throws Failure {
         var fields = Fields.of(SUBJECT, AclInfo.subjectOf(user), "resource", resource, "policyType", "Default");
-        tell(RequestCode.AUTH_DELETE_ACL, fields, Response.NO_BODY);
+        report(RequestCode.AUTH_DELETE_ACL, fields, Response.NO_BODY);
     }
 
     private List<JsonValue> list(int code) throws Failure {
-        var body = tell(code, Fields.NONE, Response.NO_BODY);
+        var body = report(code, Fields.NONE, Response.NO_BODY);
         return body.byteSize() > 0 && Json.read(body) instanceof JsonValue.Array array ? array.values() : List.of();
     }
 
-    private void tell(int code, Fields fields, JsonBody body) throws Failure {
-        tell(code, fields, body.encode());
+    private void report(int code, Fields fields, JsonBody body) throws Failure {
+        report(code, fields, body.encode());
     }
 
-    private MemorySegment tell(int code, Fields fields, MemorySegment body) throws Failure {
+    private MemorySegment report(int code, Fields fields, MemorySegment body) throws Failure {
         return Requests.own().success(nodes, code, fields, body).body();
     }
 }

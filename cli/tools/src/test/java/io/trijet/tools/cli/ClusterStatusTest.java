@@ -3,7 +3,7 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ final class ClusterStatusTest {
     private static ClusterStatus.Answer answer(String name, String account) {
         var node = new ClusterStatus.Node(name, "running", "http://127.0.0.1:1");
         return new ClusterStatus.Answer(
-                node, account.isEmpty() ? Optional.empty() : Optional.of(NodeAccount.of(JSON.readTree(account))));
+                node, account.isEmpty() ? Optional.empty() : Optional.of(ReplicationReport.of(JSON.readTree(account))));
     }
 
     @Test
@@ -36,10 +36,10 @@ final class ClusterStatusTest {
                         answer("n0", account("leader", 1024, "\"n0\"", 100, true)),
                         answer("n1", account("follower", 1024, "\"n0\"", 90, true))));
         assertThat(status.healthy()).isTrue();
-        assertThat(status.groups()).singleElement().satisfies(group -> {
-            assertThat(group.leader()).isEqualTo("n0");
-            assertThat(group.term()).isEqualTo(1024);
-            assertThat(group.replicas()).hasSize(2);
+        assertThat(status.shards()).singleElement().satisfies(shard -> {
+            assertThat(shard.leader()).isEqualTo("n0");
+            assertThat(shard.term()).isEqualTo(1024);
+            assertThat(shard.replicas()).hasSize(2);
         });
         assertThat(status.toText())
                 .contains("n0 leads in term 1024, safe up to 90 of 100")
@@ -94,7 +94,7 @@ final class ClusterStatusTest {
                 List.of(
                         answer("n0", account("leader", 1024, "\"n0\"", 200, true)),
                         answer("n1", account("leader", 2049, "\"n1\"", 90, true))));
-        assertThat(status.groups().getFirst().leader()).isEqualTo("n1");
+        assertThat(status.shards().getFirst().leader()).isEqualTo("n1");
     }
 
     @Test
@@ -136,9 +136,9 @@ final class ClusterStatusTest {
     void as_json_it_has_the_names_of_the_http_api() {
         var status = ClusterStatus.of("sync", List.of(answer("n0", account("leader", 7, "\"n0\"", 100, true))));
         var json = JSON.readTree(JSON.writeValueAsString(status));
-        var group = json.path("groups").get(0);
-        assertThat(group.path("safeEnd").asLong(0)).isEqualTo(90);
-        assertThat(group.path("replicas").get(1).path("lagBytes").asLong(0)).isEqualTo(10);
+        var shard = json.path("groups").get(0);
+        assertThat(shard.path("safeEnd").asLong(0)).isEqualTo(90);
+        assertThat(shard.path("replicas").get(1).path("lagBytes").asLong(0)).isEqualTo(10);
         assertThat(json.path("healthy").asBoolean(false)).isTrue();
     }
 
@@ -165,7 +165,7 @@ final class ClusterStatusTest {
                  {"node":"n4","role":"none","inSync":true,"state":"ALIVE"}]}]}
                 """;
         var status = ClusterStatus.of("", List.of(answer("n4", account)));
-        assertThat(status.groups().getFirst().replicas()).isEmpty();
+        assertThat(status.shards().getFirst().replicas()).isEmpty();
         assertThat(status.healthy()).isFalse();
         assertThat(status.toText())
                 .contains("broker-d: no node with a replica was asked")

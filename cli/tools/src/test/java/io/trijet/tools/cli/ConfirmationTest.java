@@ -35,7 +35,7 @@ class ConfirmationTest {
         for (var answer : List.of("", "n", "yy"))
             assertThatThrownBy(() -> typing(answer).ask(WARNINGS, screen::add))
                     .isInstanceOfSatisfying(
-                            Failure.class, failure -> assertThat(failure.code()).isEqualTo(ExitCode.REFUSED));
+                            Failure.class, failure -> assertThat(failure.code()).isEqualTo(ExitCode.REJECTED));
     }
 
     @Test

@@ -89,7 +89,7 @@ final class ConnectionsTest {
 
         private Response response(Frame request) {
             if (wantsUser || request.code() != RequestCode.GET_BROKER_CONFIG)
-                return Response.refuse(ResponseCode.NO_PERMISSION, "denied");
+                return Response.reject(ResponseCode.NO_PERMISSION, "denied");
             var text = "clusterId=" + clusterId + "\nhttpUrl=" + advertisedUrl + "\n";
             var body = MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8));
             return new Response(ResponseCode.SUCCESS, null, Fields.NONE, body);

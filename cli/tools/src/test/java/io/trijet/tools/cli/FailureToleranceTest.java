@@ -3,9 +3,9 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.tools.cli.ClusterStatus.Group;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.cli.ClusterStatus.Replica;
+import io.trijet.tools.cli.ClusterStatus.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FailureToleranceTest {
     /// A letter for each node: `+` votes and is in sync, `-` votes and is not, `.` has a copy only, `?` is a
     /// voter with a new disk.
-    private static Group group(String name, String nodes) {
+    private static Shard shard(String name, String nodes) {
         var replicas = new ArrayList<Replica>();
         for (int number = 0; number < nodes.length(); number++) {
             char how = nodes.charAt(number);
             var role = how == '.' || how == '?' ? "learner" : "follower";
             replicas.add(new Replica("n" + number, true, role, how != '.', 1, 0, 0, 0, how != '-', "ALIVE", ""));
         }
-        return new Group(name, "raft", 1, "n0", "WHEN_SAFE", 0, 0, replicas);
+        return new Shard(name, "raft", 1, "n0", "WHEN_SAFE", 0, 0, replicas);
     }
 
     @ParameterizedTest
@@ -39,7 +39,7 @@ final class FailureToleranceTest {
         "+, +, 'n0 must not fail now: a, b would stop'",
     })
     void a_sentence_says_which_nodes_may_fail(String a, String b, String sentence) {
-        assertThat(FailureTolerance.of(List.of(group("a", a), group("b", b)), true)
+        assertThat(FailureTolerance.of(List.of(shard("a", a), shard("b", b)), true)
                         .toText())
                 .isEqualTo(sentence);
     }
@@ -50,7 +50,9 @@ final class FailureToleranceTest {
         for (int number = 0; number < zones.length(); number++)
             if (zones.charAt(number) != '?') ofNodes.put("n" + number, zones.substring(number, number + 1));
         return ZoneTolerance.of(
-                List.of(group("a", inSync)), Map.of("n0", new NodeAccount.ZoneAccount(ofNodes, ackZones, false)), true);
+                List.of(shard("a", inSync)),
+                Map.of("n0", new ReplicationReport.ZoneReport(ofNodes, ackZones, false)),
+                true);
     }
 
     @ParameterizedTest

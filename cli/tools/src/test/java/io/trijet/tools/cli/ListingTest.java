@@ -54,25 +54,25 @@ final class ListingTest {
                 var page = page(request, "topicSeq", "maxTopicNum")
                         .map(name -> TopicConfig.of(name, 8, Permission.READ_WRITE))
                         .toList();
-                yield told(new TopicConfigs(page, new DataVersion(version, 0, 0)).encode());
+                yield reported(new TopicConfigs(page, new DataVersion(version, 0, 0)).encode());
             }
             case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> {
                 var page = page(request, "groupSeq", "maxGroupNum")
                         .map(GroupConfig::named)
                         .toList();
-                yield told(new GroupConfigs(page, new DataVersion(version, 0, 0)).encode());
+                yield reported(new GroupConfigs(page, new DataVersion(version, 0, 0)).encode());
             }
             default -> throw new IllegalArgumentException("code " + request.code());
         };
     }
 
-    private Stream<String> page(Frame request, String from, String most) {
+    private Stream<String> page(Frame request, String from, String max) {
         return names.stream()
                 .skip(Long.parseLong(request.fields().get(from)))
-                .limit(Long.parseLong(request.fields().get(most)));
+                .limit(Long.parseLong(request.fields().get(max)));
     }
 
-    private Response told(MemorySegment body) {
+    private Response reported(MemorySegment body) {
         betweenPages.run();
         return Response.ok(body);
     }

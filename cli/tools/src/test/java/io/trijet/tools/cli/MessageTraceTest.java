@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage.FoundMessage;
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.environment.Address;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.WireHost;
@@ -38,8 +38,8 @@ final class MessageTraceTest {
             Map.of(),
             Optional.empty());
 
-    private static NodeAccount account(String role, long start, long persistedEnd, long end, long safeEnd) {
-        return NodeAccount.of(
+    private static ReplicationReport account(String role, long start, long persistedEnd, long end, long safeEnd) {
+        return ReplicationReport.of(
                 JsonMapper.shared().readTree("""
                 {"groups":[{"group":"broker-c","term":7,"role":"%s","start":%d,"persistedEnd":%d,"end":%d,"safeEnd":%d,
                  "damage":[{"file":"f","position":700,"until":800,"why":"w","remedy":"wait"}],
@@ -47,8 +47,8 @@ final class MessageTraceTest {
                 """.formatted(role, start, persistedEnd, end, safeEnd, persistedEnd)));
     }
 
-    private static Copy copy(String node, Optional<NodeAccount> own, NodeAccount leader) {
-        return Copy.of(node, own.flatMap(each -> each.group("broker-c")), leader.group("broker-c"), MESSAGE);
+    private static Copy copy(String node, Optional<ReplicationReport> own, ReplicationReport leader) {
+        return Copy.of(node, own.flatMap(each -> each.shard("broker-c")), leader.shard("broker-c"), MESSAGE);
     }
 
     @ParameterizedTest
@@ -87,7 +87,7 @@ final class MessageTraceTest {
 
     @Test
     void damage_counts_more_than_the_logs_end() {
-        var own = NodeAccount.of(JsonMapper.shared().readTree("""
+        var own = ReplicationReport.of(JsonMapper.shared().readTree("""
                 {"groups":[{"group":"broker-c","role":"follower","persistedEnd":900,"end":900,
                  "damage":[{"file":"f","position":400,"until":501,"why":"w","remedy":"it is being repaired"}]}]}
                 """));

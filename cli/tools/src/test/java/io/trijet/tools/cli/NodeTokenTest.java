@@ -84,7 +84,7 @@ class NodeTokenTest {
         file = Files.writeString(directory.resolve(name), content);
         Assertions.assertThatExceptionOfType(Failure.class)
                 .isThrownBy(this::drain)
-                .matches(failure -> failure.code() == ExitCode.REFUSED);
+                .matches(failure -> failure.code() == ExitCode.REJECTED);
         assertThat(authorizations).allMatch(given -> given.equals("null") || given.matches("Bearer [0-9a-f]{64}"));
     }
 }

@@ -68,7 +68,7 @@ class NodesTest {
                     .hasMessage("this needs a user")
                     .asInstanceOf(InstanceOfAssertFactories.type(Failure.class))
                     .extracting(Failure::code)
-                    .isEqualTo(ExitCode.REFUSED);
+                    .isEqualTo(ExitCode.REJECTED);
         } finally {
             server.stop(0);
         }

@@ -81,7 +81,7 @@ final class TopicCluster implements AutoCloseable {
             case RequestCode.GET_ALL_TOPIC_CONFIG ->
                 Response.ok(new TopicConfigs(topic.stream().toList(), new DataVersion(0, 0, 0)).encode());
             case RequestCode.GET_TOPIC_STATS_INFO ->
-                topic.map(known -> stats(broker, known)).orElse(Response.refuse(ResponseCode.TOPIC_NOT_EXIST, "no"));
+                topic.map(known -> stats(broker, known)).orElse(Response.reject(ResponseCode.TOPIC_NOT_EXIST, "no"));
             case RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> {
                 long age = System.currentTimeMillis() - Long.parseLong(field(request, "timestamp"));
                 long first = Math.max(0, MESSAGES - Duration.ofMillis(age).toDays());
@@ -96,7 +96,7 @@ final class TopicCluster implements AutoCloseable {
     }
 
     private Response stats(String broker, TopicConfig topic) {
-        if (!returnsStats) return Response.refuse(ResponseCode.SYSTEM_BUSY, "busy");
+        if (!returnsStats) return Response.reject(ResponseCode.SYSTEM_BUSY, "busy");
         var queues = new TreeMap<MessageQueue, TopicStats.QueueRange>();
         for (int id = 0; id < topic.readQueues(); id++)
             queues.put(new MessageQueue("t", broker, id), new TopicStats.QueueRange(0, MESSAGES, 0));

@@ -198,7 +198,7 @@ final class TopicCommandTest {
     void a_script_prunes_only_with_the_option() throws IOException {
         cluster.has(4, "", "broker-a", "broker-b");
         var rejected = apply("topics: {}", "--prune");
-        assertThat(rejected.code()).isEqualTo(ExitCode.REFUSED);
+        assertThat(rejected.code()).isEqualTo(ExitCode.REJECTED);
         assertThat(rejected.err()).contains("deletes its 80 messages", "--yes");
         assertThat(cluster.writes).isEmpty();
 

@@ -3,18 +3,18 @@ package io.trijet.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 final class SettledRuleTest {
-    private static NodeAccount account(String role, String leader, boolean inSync) {
+    private static ReplicationReport account(String role, String leader, boolean inSync) {
         return account("open", role, leader, inSync);
     }
 
-    private static NodeAccount account(String doors, String role, String leader, boolean inSync) {
-        return NodeAccount.of(JsonMapper.shared().readTree("""
+    private static ReplicationReport account(String doors, String role, String leader, boolean inSync) {
+        return ReplicationReport.of(JsonMapper.shared().readTree("""
                 {"doors":"%s","groups":[{"group":"broker-a","role":"%s","leader":"%s","replicas":[
                  {"node":"n0","inSync":true},{"node":"n1","inSync":%s}]}]}""".formatted(doors, role, leader, inSync)));
     }

@@ -56,7 +56,7 @@ final class BrokerWatchTest {
                 permission = Permission.READ;
                 yield Response.ok();
             }
-            default -> Response.refuse(ResponseCode.SYSTEM_ERROR, "not known here");
+            default -> Response.reject(ResponseCode.SYSTEM_ERROR, "not known here");
         };
     }
 

@@ -51,9 +51,9 @@ final class InventoryReaderTest {
             case RequestCode.GET_BROKER_RUNTIME_INFO -> Response.ok(new KvTable(Map.of()).encode());
             case RequestCode.GET_BROKER_CONFIG -> Response.ok();
             case RequestCode.GET_CONSUMER_CONNECTION_LIST ->
-                Response.refuse(ResponseCode.CONSUMER_NOT_ONLINE, "nobody");
-            case RequestCode.GET_CONSUME_STATS -> Response.refuse(statsCode, "no progress");
-            default -> Response.refuse(ResponseCode.SYSTEM_ERROR, "not known here");
+                Response.reject(ResponseCode.CONSUMER_NOT_ONLINE, "nobody");
+            case RequestCode.GET_CONSUME_STATS -> Response.reject(statsCode, "no progress");
+            default -> Response.reject(ResponseCode.SYSTEM_ERROR, "not known here");
         };
     }
 

@@ -39,7 +39,7 @@ final class NameServerValues {
     }
 
     /// What producers of the topic are told.
-    Optional<String> told(String topic) {
+    Optional<String> reported(String topic) {
         var configured = namespaces.getOrDefault("ORDER_TOPIC_CONFIG", Map.of());
         return isOn ? Optional.ofNullable(configured.get(topic)) : Optional.empty();
     }
@@ -67,8 +67,8 @@ final class NameServerValues {
             case RequestCode.GET_KVLIST_BY_NAMESPACE ->
                 namespaces.containsKey(namespace)
                         ? Response.ok(new KvTable(values).encode())
-                        : Response.refuse(ResponseCode.QUERY_NOT_FOUND, "No config item");
-            default -> Response.refuse(ResponseCode.SYSTEM_ERROR, "not known here");
+                        : Response.reject(ResponseCode.QUERY_NOT_FOUND, "No config item");
+            default -> Response.reject(ResponseCode.SYSTEM_ERROR, "not known here");
         };
     }
 

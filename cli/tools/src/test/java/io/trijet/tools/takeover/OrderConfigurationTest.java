@@ -36,7 +36,7 @@ final class OrderConfigurationTest {
     @Test
     void producers_are_told_in_the_order_of_broker_names_until_it_is_released() throws Exception {
         configuration.put("T", QUEUES);
-        assertThat(values.told("T")).contains("trijet-a:4;trijet-b:4");
+        assertThat(values.reported("T")).contains("trijet-a:4;trijet-b:4");
         assertThat(configuration.isSet("T", QUEUES)).isTrue();
         assertThat(configuration.isChanged("T")).isTrue();
         configuration.release("T");
@@ -50,7 +50,7 @@ final class OrderConfigurationTest {
         configuration.put("T", QUEUES);
         configuration.put("U", QUEUES);
         configuration.release("T");
-        assertThat(values.told("T")).isEmpty();
+        assertThat(values.reported("T")).isEmpty();
         assertThat(configuration.isSet("U", QUEUES)).isTrue();
         configuration.release("U");
         assertThat(values.isOn()).isFalse();
@@ -61,7 +61,7 @@ final class OrderConfigurationTest {
         values.switchOn();
         values.order("T", "broker-old:8");
         configuration.hold("T", OLD);
-        assertThat(values.told("T")).contains("broker-old:8");
+        assertThat(values.reported("T")).contains("broker-old:8");
         configuration.put("T", QUEUES);
         configuration.release("T");
         assertThat(configuration.isSet("T", QUEUES)).isTrue();
@@ -71,7 +71,7 @@ final class OrderConfigurationTest {
     void one_that_nobody_was_told_of_goes() throws Exception {
         values.order("T", "broker-old:8");
         configuration.hold("T", OLD);
-        assertThat(values.told("T")).contains("broker-old:4");
+        assertThat(values.reported("T")).contains("broker-old:4");
         configuration.put("T", QUEUES);
         // As a command does that was interrupted and is repeated.
         configuration.put("T", QUEUES);

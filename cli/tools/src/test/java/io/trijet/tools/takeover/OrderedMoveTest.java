@@ -40,7 +40,7 @@ final class OrderedMoveTest {
     private final NameServerValues values = new NameServerValues();
     private final SortedMap<String, Integer> registered = new TreeMap<>(Map.of(OLD, 6, "trijet-a", 0, "trijet-b", 0));
     /// What producers were told, one after the other.
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private int there = Permission.READ_WRITE;
     private int here;
     /// Producers were sent here while sends were refused.
@@ -67,7 +67,7 @@ final class OrderedMoveTest {
             case RequestCode.GET_ALL_TOPIC_CONFIG -> topic(there);
             case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> Response.ok();
             case RequestCode.GET_ROUTEINFO_BY_TOPIC ->
-                Response.ok(new TopicRoute(List.of(), queues(), values.told("T")).encode());
+                Response.ok(new TopicRoute(List.of(), queues(), values.reported("T")).encode());
             case RequestCode.UPDATE_AND_CREATE_TOPIC -> {
                 there = Integer.parseInt(NameServerValues.field(request, "perm"));
                 yield Response.ok();
@@ -102,8 +102,8 @@ final class OrderedMoveTest {
                 .filter(broker -> Permission.isWritable(broker.permission()))
                 .map(broker -> broker.brokerName() + ":" + broker.writeQueues())
                 .collect(Collectors.joining(";"));
-        var now = values.told("T").orElse(writable);
-        if (told.isEmpty() || !told.getLast().equals(now)) told.add(now);
+        var now = values.reported("T").orElse(writable);
+        if (reported.isEmpty() || !reported.getLast().equals(now)) reported.add(now);
         wasRefusing |= now.startsWith("trijet") && !Permission.isWritable(here);
     }
 
@@ -115,7 +115,7 @@ final class OrderedMoveTest {
             var reader = new InventoryReader(cluster(old), Set.copyOf(OURS));
             new OrderedMove(reader, cluster(own), "T", Duration.ofSeconds(1), _ -> {}).run(Set.of(), pauses);
         }
-        assertThat(told).containsExactly("broker-a:4", "trijet-a:4;trijet-b:4");
+        assertThat(reported).containsExactly("broker-a:4", "trijet-a:4;trijet-b:4");
         assertThat(wasRefusing).isEqualTo(pauses);
         assertThat(here).isEqualTo(Permission.READ_WRITE);
         assertThat(there).isEqualTo(Permission.READ);

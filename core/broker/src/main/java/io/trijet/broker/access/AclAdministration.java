@@ -56,30 +56,31 @@ public final class AclAdministration implements Feature {
         var after = table().acl(user).with(request.entries());
         int entries = after.custom().size() + after.defaults().size();
         if (entries > UserRules.MAX_POLICY_ENTRIES)
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.INVALID_PARAMETER,
-                    AclInfo.subjectOf(user) + " would have " + entries + " policy entries; the maximum is " + UserRules.MAX_POLICY_ENTRIES + ": use prefixes");
+                    AclInfo.subjectOf(user) + " would have " + entries + " policy entries; the maximum is "
+                            + UserRules.MAX_POLICY_ENTRIES + ": use prefixes");
         else change(after, exchange);
     }
 
     private boolean isNoUser(String user, Exchange exchange) {
         if (table().user(user) != null) return false;
-        exchange.refuse(ResponseCode.NO_PERMISSION, "The subject of " + AclInfo.subjectOf(user) + " is not exist.");
+        exchange.reject(ResponseCode.NO_PERMISSION, "The subject of " + AclInfo.subjectOf(user) + " is not exist.");
         return true;
     }
 
     /// A role begins with its first policy.
     private boolean isNoRole(String user, Exchange exchange) {
-        var tooEarly = level.refusal(FeatureLevel.ROLES, "user roles");
+        var tooEarly = level.rejection(FeatureLevel.ROLES, "user roles");
         if (tooEarly.isPresent()) {
-            exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return true;
         }
         boolean isFull = table().acl(user).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
         var fault = isFull
                 ? Optional.of("the maximum of " + UserRules.MAX_ROLES + " roles is reached")
                 : UserRules.nameFault(RoleName.of(user));
-        fault.ifPresent(why -> exchange.refuse(ResponseCode.INVALID_PARAMETER, why));
+        fault.ifPresent(why -> exchange.reject(ResponseCode.INVALID_PARAMETER, why));
         return fault.isPresent();
     }
 

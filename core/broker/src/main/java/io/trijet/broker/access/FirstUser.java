@@ -63,13 +63,13 @@ public final class FirstUser implements Feature {
 
     private void look() {
         var table = machine.state().catalog().access();
-        boolean isTooEarly = level.refusal("users").isPresent();
+        boolean isTooEarly = level.rejection("users").isPresent();
         if (table == sufficient || isTooEarly) return;
         var first = settings.firstUser().orElseThrow();
         if (hasSuperUser(table)) {
             if (!shared.isKnown()) return;
             sufficient = table;
-            tellUnused(table, first);
+            reportUnused(table, first);
             return;
         }
         if (!appender.isOpen()) return;
@@ -79,7 +79,7 @@ public final class FirstUser implements Feature {
     }
 
     /// Warns if the file has no effect, because an operator who edits it expects it to have one.
-    private void tellUnused(AccessTable table, Credentials first) {
+    private void reportUnused(AccessTable table, Credentials first) {
         var user = table.user(first.user());
         var why = "";
         if (user == null || !user.isSuper()) why = "the cluster has a different super user";
@@ -87,7 +87,8 @@ public final class FirstUser implements Feature {
             why = "this user has a different secret";
         if (!why.isEmpty() && !why.equals(unused))
             LOG.warn(
-                    "first-user-file is ignored name={} reason=\"{}\": set a new secret with" + " 'trijet user secret', or with 'trijet user recover' if the old one is lost",
+                    "first-user-file is ignored name={} reason=\"{}\": set a new secret with"
+                            + " 'trijet user secret', or with 'trijet user recover' if the old one is lost",
                     first.user(),
                     why);
         unused = why;

@@ -52,7 +52,7 @@ public final class ReadIndex implements Feature {
     /// Members of version 0.1.0 do not know the question, and such a cluster has neither users nor settings.
     private void ask() {
         boolean isNeeded = hasUsers || catalog.isNeededCurrent();
-        boolean isKnown = level.refusal("users").isEmpty();
+        boolean isKnown = level.rejection("users").isEmpty();
         if (!isNeeded || isAsking || catalog.isCurrent() || !isKnown) return;
         isAsking = true;
         int lapses = catalog.lapses();

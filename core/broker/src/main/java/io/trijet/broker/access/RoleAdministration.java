@@ -39,12 +39,12 @@ public final class RoleAdministration implements Feature {
 
     private void give(UserRequest.GiveRoles request, Exchange exchange) {
         var table = catalog.get().access();
-        var tooEarly = level.refusal(FeatureLevel.ROLES, "user roles");
+        var tooEarly = level.rejection(FeatureLevel.ROLES, "user roles");
         var fault = fault(request.roles(), table);
-        if (tooEarly.isPresent()) exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+        if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
         else if (table.user(request.user()) == null)
-            exchange.refuse(ResponseCode.NO_PERMISSION, "The user is not exist");
-        else if (fault.isPresent()) exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
+        else if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
         else if (table.roles(request.user()).equals(request.roles())) exchange.answer(Response.ok());
         else
             changes.make(
@@ -60,6 +60,7 @@ public final class RoleAdministration implements Feature {
         return roles.stream()
                 .filter(role -> !known.contains(role))
                 .findFirst()
-                .map(role -> "role " + role + " does not exist; existing roles: " + known + ". A role is created with its first policy");
+                .map(role -> "role " + role + " does not exist; existing roles: " + known
+                        + ". A role is created with its first policy");
     }
 }

@@ -80,28 +80,30 @@ public final class SecretRotations implements Feature {
     }
 
     private void rotate(UserRequest.RotateSecret request, Exchange exchange) {
-        var tooEarly = parts.level.refusal(FeatureLevel.TWO_SECRETS, "two secrets for a user");
+        var tooEarly = parts.level.rejection(FeatureLevel.TWO_SECRETS, "two secrets for a user");
         if (tooEarly.isPresent()) {
-            exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return;
         }
         var fault = fault(request);
         if (fault.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
             return;
         }
         var before = table().user(request.user().name());
         if (before == null) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "The user is not exist");
+            exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
             return;
         }
         var sealed =
                 settings.secrets().seal(before.name(), request.user().password().orElseThrow());
         if (sealed.equals(before.sealedSecret())) exchange.answer(Response.ok());
         else if (before.rotation().isPresent())
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.NO_PERMISSION,
-                    "User:" + before.name() + " already has two secrets, and the previous one is valid until " + Instant.ofEpochMilli(before.rotation().get().untilMillis()) + ": revoke it with 'trijet user rotate " + before.name() + " --finish'");
+                    "User:" + before.name() + " already has two secrets, and the previous one is valid until "
+                            + Instant.ofEpochMilli(before.rotation().get().untilMillis())
+                            + ": revoke it with 'trijet user rotate " + before.name() + " --finish'");
         else put(before.rotated(sealed, context.clock().wallMillis() + request.overlapMillis()), exchange);
     }
 
@@ -110,12 +112,13 @@ public final class SecretRotations implements Feature {
         boolean isOverlap = request.overlapMillis() > 0 && request.overlapMillis() <= MAX_OVERLAP.toMillis();
         return isOverlap
                 ? UserAdministration.secretFault(request.user())
-                : Optional.of("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays() + " days, was " + request.overlapMillis() + " ms");
+                : Optional.of("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays() + " days, was "
+                        + request.overlapMillis() + " ms");
     }
 
     private void finish(UserRequest.FinishRotation request, Exchange exchange) {
         var user = table().user(request.name());
-        if (user == null) exchange.refuse(ResponseCode.NO_PERMISSION, "The user is not exist");
+        if (user == null) exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
         else if (user.rotation().isEmpty()) exchange.answer(Response.ok());
         else put(user.withOneSecret(), exchange);
     }
@@ -162,7 +165,7 @@ public final class SecretRotations implements Feature {
         isReporting = true;
         parts.router.ask(
                 context.number(),
-                RequestRouter.question(RequestCode.REPORT_SECRET_USES, Fields.NONE, new SecretUses(uses).encode()),
+                RequestRouter.requestFrame(RequestCode.REPORT_SECRET_USES, Fields.NONE, new SecretUses(uses).encode()),
                 context.config().own().broker(),
                 context.lane(),
                 answer -> {

@@ -70,10 +70,7 @@ public final class SuperUserRecovery implements Feature {
             isUnreadable = false;
         } catch (IOException e) {
             if (!isUnreadable)
-                LOG.warn(
-                        "cannot use file {} in the data directory reason=\"{}\"",
-                        SuperUserFile.NAME,
-                        e.toString());
+                LOG.warn("cannot use file {} in the data directory reason=\"{}\"", SuperUserFile.NAME, e.toString());
             isUnreadable = true;
         }
     }
@@ -88,9 +85,10 @@ public final class SuperUserRecovery implements Feature {
                 wanted = user;
             }
             case SuperUserFile.Taken _ ->
-                write(new SuperUserFile.Refused("the node stopped before it knew the outcome:" + " try the secret, and repeat the recovery if it is rejected"));
-            case SuperUserFile.Refused(var why) -> {
-                if (!text.startsWith(SuperUserFile.REFUSED)) write(new SuperUserFile.Refused(why));
+                write(new SuperUserFile.Rejected("the node stopped before it knew the outcome:"
+                        + " try the secret, and repeat the recovery if it is rejected"));
+            case SuperUserFile.Rejected(var why) -> {
+                if (!text.startsWith(SuperUserFile.REJECTED)) write(new SuperUserFile.Rejected(why));
             }
         }
     }
@@ -103,20 +101,20 @@ public final class SuperUserRecovery implements Feature {
         isAsked = true;
         parts.router.ask(
                 context.number(),
-                question(user),
+                request(user),
                 context.config().own().broker(),
                 context.lane(),
                 answer -> answered(user, answer));
     }
 
-    private Frame question(Credentials user) {
+    private Frame request(Credentials user) {
         var table = parts.machine.state().catalog().access();
         int code = table.user(user.user()) == null ? RequestCode.AUTH_CREATE_USER : RequestCode.AUTH_UPDATE_USER;
         var info = new UserInfo(user.user(), Optional.of(user.secret()), Optional.of(true), Optional.of(true));
-        var question = RequestRouter.question(code, Fields.of("username", user.user()), info.encode());
+        var request = RequestRouter.requestFrame(code, Fields.of("username", user.user()), info.encode());
         return superUser(table)
-                .map(known -> new RequestSignature(known.secret()).sign(question, known.user()))
-                .orElse(question);
+                .map(known -> new RequestSignature(known.secret()).sign(request, known.user()))
+                .orElse(request);
     }
 
     /// One that can sign in.
@@ -140,17 +138,15 @@ public final class SuperUserRecovery implements Feature {
             if (answer.get().code() == ResponseCode.SUCCESS) {
                 parts.access.recovered(user.user());
                 data.delete(SuperUserFile.NAME);
-                data.forceNames();
+                data.fsyncNames();
             } else {
                 var why = String.valueOf(answer.get().remark());
                 LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), why);
-                write(new SuperUserFile.Refused(why));
+                write(new SuperUserFile.Rejected(why));
             }
         } catch (IOException e) {
             LOG.warn(
-                    "file {} remains in the data directory: delete it reason=\"{}\"",
-                    SuperUserFile.NAME,
-                    e.toString());
+                    "file {} remains in the data directory: delete it reason=\"{}\"", SuperUserFile.NAME, e.toString());
         }
     }
 }

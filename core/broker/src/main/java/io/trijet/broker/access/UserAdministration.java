@@ -51,7 +51,7 @@ public final class UserAdministration implements Feature {
 
     @Override
     public void install(RequestHandlers handlers) {
-        handlers.guard(request -> control.refusalOfChange(table(), request));
+        handlers.guard(request -> control.rejectionOfChange(table(), request));
         handlers.on(UserRequest.CreateUser.class, (request, exchange) -> create(request.user(), exchange));
         handlers.on(UserRequest.UpdateUser.class, (request, exchange) -> update(request.user(), exchange));
         handlers.on(UserRequest.DeleteUser.class, this::delete);
@@ -64,14 +64,14 @@ public final class UserAdministration implements Feature {
     }
 
     private void create(UserInfo wanted, Exchange exchange) {
-        var tooEarly = level.refusal("users and permissions");
+        var tooEarly = level.rejection("users and permissions");
         if (tooEarly.isPresent()) {
-            exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return;
         }
         var fault = fault(wanted);
         if (fault.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
             return;
         }
         var user = new User(
@@ -82,7 +82,7 @@ public final class UserAdministration implements Feature {
         var before = table().user(user.name());
         if (before == null) put(user, exchange);
         else if (before.equals(user)) exchange.answer(Response.ok());
-        else exchange.refuse(ResponseCode.NO_PERMISSION, "The user is existed");
+        else exchange.reject(ResponseCode.NO_PERMISSION, "The user is existed");
     }
 
     private Optional<String> fault(UserInfo wanted) {
@@ -102,12 +102,12 @@ public final class UserAdministration implements Feature {
     private void update(UserInfo wanted, Exchange exchange) {
         var before = table().user(wanted.name());
         if (before == null) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "The user is not exist");
+            exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
             return;
         }
         var fault = secretFault(wanted);
         if (fault.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
             return;
         }
         var user = new User(
@@ -119,7 +119,7 @@ public final class UserAdministration implements Feature {
                 wanted.isEnabled().orElse(before.isEnabled()),
                 wanted.password().isPresent() ? Optional.empty() : before.rotation());
         boolean isAdministrator = user.isSuper() && user.isEnabled();
-        if (!isAdministrator && isLastSuper(before) && (isNeeded() || user.isSuper())) refuseLast(exchange);
+        if (!isAdministrator && isLastSuper(before) && (isNeeded() || user.isSuper())) rejectLast(exchange);
         else if (before.equals(user)) exchange.answer(Response.ok());
         else put(user, exchange);
     }
@@ -131,7 +131,7 @@ public final class UserAdministration implements Feature {
     private void delete(UserRequest.DeleteUser request, Exchange exchange) {
         var before = table().user(request.name());
         if (before == null) exchange.answer(Response.ok());
-        else if (isNeeded() && isLastSuper(before)) refuseLast(exchange);
+        else if (isNeeded() && isLastSuper(before)) rejectLast(exchange);
         else changes.make(new StateChange.UserDeleted(before.name()), exchange, Response.ok());
     }
 
@@ -150,9 +150,8 @@ public final class UserAdministration implements Feature {
                         == 1;
     }
 
-    private static void refuseLast(Exchange exchange) {
-        exchange.refuse(
-                ResponseCode.NO_PERMISSION, "this is the last enabled super user: create another one first");
+    private static void rejectLast(Exchange exchange) {
+        exchange.reject(ResponseCode.NO_PERMISSION, "this is the last enabled super user: create another one first");
     }
 
     private void describe(UserRequest.DescribeUser request, Exchange exchange) {

@@ -13,7 +13,7 @@ import io.trijet.shard.activity.Backlogs;
 import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.client.SharedMemberships;
-import io.trijet.shard.quota.Excesses;
+import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateMachine;
@@ -33,7 +33,8 @@ public final class ActivityHandler implements Feature {
     public record Replica(TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics) {}
 
     /// What is known of the node as a whole.
-    public record Shared(NodeEvents events, Backlogs backlogs, Excesses excesses, SharedMemberships memberships) {}
+    public record Shared(
+            NodeEvents events, Backlogs backlogs, QuotaViolations violations, SharedMemberships memberships) {}
 
     private final ShardContext context;
     private final Replica replica;
@@ -69,7 +70,7 @@ public final class ActivityHandler implements Feature {
         return new NodeActivity(
                 events.startedMillis(),
                 request.after() < 0 ? List.of() : events.after(request.startedMillis(), request.after()),
-                node.excesses.recent(context.clock().nanos()));
+                node.violations.recent(context.clock().nanos()));
     }
 
     private ShardTotals totals() {

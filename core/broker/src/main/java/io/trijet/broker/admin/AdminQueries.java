@@ -41,7 +41,7 @@ public final class AdminQueries implements Feature {
         exchange.answer(
                 switch (finder.find(request, exchange.request())) {
                     case Found.Message(var bytes) -> Response.ok(bytes);
-                    case Found.Refused(var answer) -> answer;
+                    case Found.Rejected(var answer) -> answer;
                 });
     }
 }

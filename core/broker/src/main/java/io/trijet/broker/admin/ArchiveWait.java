@@ -28,7 +28,7 @@ final class ArchiveWait {
             return;
         }
         whenOver.run();
-        exchange.refuse(
+        exchange.reject(
                 archived.isOnItsWay() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR,
                 archived.getMessage() + "; retry shortly");
     }

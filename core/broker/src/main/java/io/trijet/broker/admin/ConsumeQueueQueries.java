@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Handles queries for the entries of a consume queue (321: `queryCq`). Owned by the shard's lane.
 public final class ConsumeQueueQueries implements Feature {
     /// Maximum number of messages in one answer.
-    static final int MOST_ENTRIES = 1000;
+    static final int MAX_ENTRIES = 1000;
 
     private final ConsumeQueues queues;
     private final BrokerTopics topics;
@@ -49,13 +49,14 @@ public final class ConsumeQueueQueries implements Feature {
                 && request.queueId() >= 0
                 && request.queueId() < Math.max(topic.readQueues(), topic.writeQueues());
         if (!exists) {
-            exchange.refuse(
-                    ResponseCode.SYSTEM_ERROR, "queue " + request.queueId() + " does not exist in topic " + request.topic());
+            exchange.reject(
+                    ResponseCode.SYSTEM_ERROR,
+                    "queue " + request.queueId() + " does not exist in topic " + request.topic());
             return;
         }
         var wanted = request.group().flatMap(group -> Optional.ofNullable(wantedBy(group, request.topic())));
         var queue = new QueueKey(request.topic(), request.queueId());
-        int count = Math.clamp(request.maxMessages(), 0, MOST_ENTRIES);
+        int count = Math.clamp(request.maxMessages(), 0, MAX_ENTRIES);
         try {
             var entries = queues.get(queue, request.firstOffset(), count).stream()
                     .map(entry -> entry(entry, wanted.orElse(null)))

@@ -14,12 +14,12 @@ import io.trijet.shard.request.RequestHandlers;
 public final class FixedSettings implements Feature {
     @Override
     public void install(RequestHandlers handlers) {
-        handlers.on(CatalogRequest.UpdateNameServerConfig.class, (request, exchange) -> refuse(exchange));
+        handlers.on(CatalogRequest.UpdateNameServerConfig.class, (request, exchange) -> reject(exchange));
         handlers.on(AdminRequest.CleanQueues.class, (request, exchange) -> exchange.answer(Response.ok()));
     }
 
-    private static void refuse(Exchange exchange) {
-        exchange.refuse(
+    private static void reject(Exchange exchange) {
+        exchange.reject(
                 ResponseCode.NO_PERMISSION,
                 "a name server uses the settings of its node: use 'trijet config set' or updateBrokerConfig");
     }

@@ -50,7 +50,7 @@ public final class LeaderTransfer implements Feature {
                         case TransferOutcome.Transferred done ->
                             exchange.answer(Response.ok(
                                     Fields.builder().add("term", done.term()).build()));
-                        case TransferOutcome.Refused(var why) -> exchange.refuse(ResponseCode.SYSTEM_ERROR, why);
+                        case TransferOutcome.Rejected(var why) -> exchange.reject(ResponseCode.SYSTEM_ERROR, why);
                     }
                 }));
     }
@@ -63,7 +63,7 @@ public final class LeaderTransfer implements Feature {
                         .leader()
                         .filter(leader -> !leader.equals(config.self()))
                         .isPresent();
-        boolean isKnown = level.refusal("transfers").isEmpty();
+        boolean isKnown = level.rejection("transfers").isEmpty();
         if (!isElsewhere || !isKnown) {
             replication.transfer(to, outcome);
             return;
@@ -74,16 +74,16 @@ public final class LeaderTransfer implements Feature {
                 Fields.builder().add("to", to.name()).build(),
                 config.own().broker(),
                 context.lane(),
-                answer -> outcome.accept(told(to, answer)));
+                answer -> outcome.accept(reported(to, answer)));
     }
 
     /// The old leader may be gone before it responds; the outcome then depends on which member is the leader now.
-    private TransferOutcome told(NodeId to, Optional<Frame> answer) {
+    private TransferOutcome reported(NodeId to, Optional<Frame> answer) {
         boolean isDone = answer.isPresent()
                 ? answer.get().code() == ResponseCode.SUCCESS
                 : leadership.leader().equals(Optional.of(to));
         if (!isDone)
-            return new TransferOutcome.Refused(answer.map(refusal -> String.valueOf(refusal.remark()))
+            return new TransferOutcome.Rejected(answer.map(rejection -> String.valueOf(rejection.remark()))
                     .orElse("the leader did not respond in time and may still transfer leadership"));
         var term = answer.map(Frame::fields).map(fields -> fields.get("term"));
         return new TransferOutcome.Transferred(to, term.map(Long::parseLong).orElseGet(leadership::term));

@@ -70,7 +70,7 @@ public final class MessageSearch implements Feature {
         });
     }
 
-    private static int most(AdminRequest.QueryMessage request) {
+    private static int max(AdminRequest.QueryMessage request) {
         return Math.clamp(request.maxMessages(), 1, MAX_HITS);
     }
 
@@ -79,7 +79,7 @@ public final class MessageSearch implements Feature {
         var search = indexes.keys()
                 .search(
                         MessageKeys.indexed(request.topic(), request.key()),
-                        most(request),
+                        max(request),
                         request.beginTimestamp(),
                         request.endTimestamp(),
                         indexes.queues().servedFrom(request.topic()));
@@ -87,8 +87,9 @@ public final class MessageSearch implements Feature {
             if (!search.goOn()) {
                 answer(request, search, exchange);
             } else if (longSearches == MAX_LONG_SEARCHES) {
-                exchange.refuse(
-                        ResponseCode.SYSTEM_BUSY, longSearches + " other searches by key are running on this node: try again");
+                exchange.reject(
+                        ResponseCode.SYSTEM_BUSY,
+                        longSearches + " other searches by key are running on this node: try again");
             } else {
                 longSearches++;
                 goOnSoon(request, search, exchange);
@@ -112,7 +113,7 @@ public final class MessageSearch implements Feature {
             isOver = false;
             wait.hold(e, exchange, () -> goOnSoon(request, search, exchange), () -> longSearches--);
         } catch (IOException e) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the search by key failed: " + e.getMessage());
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "the search by key failed: " + e.getMessage());
         } finally {
             if (isOver) longSearches--;
         }
@@ -129,7 +130,7 @@ public final class MessageSearch implements Feature {
     /// topic's queues, one search at a time.
     private void byTag(AdminRequest.QueryMessage request, Exchange exchange) {
         if (isScanning) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "another search by tag is running on this node: try again");
+            exchange.reject(ResponseCode.SYSTEM_BUSY, "another search by tag is running on this node: try again");
             return;
         }
         var topic = topics.find(request.topic());
@@ -141,7 +142,7 @@ public final class MessageSearch implements Feature {
             if (!exchange.guard(step)) isScanning = false;
         });
         isScanning = true;
-        new TagScan(indexes, later, request, queues, most(request)).start(new TagScan.Searcher() {
+        new TagScan(indexes, later, request, queues, max(request)).start(new TagScan.Searcher() {
             @Override
             public void found(List<QueueEntry> entries) {
                 isScanning = false;
@@ -154,7 +155,7 @@ public final class MessageSearch implements Feature {
             @Override
             public void failed(IOException why) {
                 isScanning = false;
-                exchange.refuse(ResponseCode.SYSTEM_ERROR, "the search by tag failed: " + why.getMessage());
+                exchange.reject(ResponseCode.SYSTEM_ERROR, "the search by tag failed: " + why.getMessage());
             }
         });
     }
@@ -178,7 +179,7 @@ public final class MessageSearch implements Feature {
             bytes += message.get().byteSize();
         }
         if (found.isEmpty()) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.QUERY_NOT_FOUND,
                     "no message of topic " + request.topic() + " with key or tag " + request.key());
         } else {

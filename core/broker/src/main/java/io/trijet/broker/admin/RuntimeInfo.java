@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -47,7 +47,7 @@ public final class RuntimeInfo {
             "[5~10s]",
             "[10s~]");
     /// Not a RocketMQ key: the current reasons for rejecting requests, in human-readable form.
-    private static final String REFUSALS = "refusals";
+    private static final String REJECTIONS = "refusals";
 
     /// Not a RocketMQ key: RocketMQ exposes this as the lag of a system group.
     private static final String UNDECIDED = "undecidedTransactions";
@@ -69,14 +69,14 @@ public final class RuntimeInfo {
 
     private final ShardContext context;
     private final Sources sources;
-    private final Supplier<List<Refusal>> refusals;
+    private final Supplier<List<Rejection>> rejections;
     private final DelayLevelProgress delayLevels;
     private final long bootMillis;
 
-    public RuntimeInfo(ShardContext context, Sources sources, Supplier<List<Refusal>> refusals) {
+    public RuntimeInfo(ShardContext context, Sources sources, Supplier<List<Rejection>> rejections) {
         this.context = context;
         this.sources = sources;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.delayLevels =
                 new DelayLevelProgress(sources.timers, sources.queues, new StoreTimes(sources.queues, sources.log));
         this.bootMillis = context.clock().wallMillis();
@@ -90,7 +90,7 @@ public final class RuntimeInfo {
         log(table);
         totals(table);
         table.put(UNDECIDED, Integer.toString(sources.transactions.count()));
-        table.put(REFUSALS, refusals.get().stream().map(Refusal::why).collect(Collectors.joining("; ")));
+        table.put(REJECTIONS, rejections.get().stream().map(Rejection::why).collect(Collectors.joining("; ")));
         return table;
     }
 

@@ -36,9 +36,10 @@ public final class StatisticsHandler implements Feature {
         if (found.isPresent()) {
             exchange.answer(Response.ok(found.get().encode()));
         } else {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
-                    "no statistic " + request.name() + " for " + request.key() + ": nothing was counted in the last 24 hours");
+                    "no statistic " + request.name() + " for " + request.key()
+                            + ": nothing was counted in the last 24 hours");
         }
     }
 

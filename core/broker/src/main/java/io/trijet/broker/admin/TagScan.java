@@ -31,7 +31,7 @@ final class TagScan {
     private final StoreTimes times;
     private final Executor later;
     private final AdminRequest.QueryMessage request;
-    private final int most;
+    private final int max;
     private final ArrayDeque<QueueKey> left;
     private final List<QueueEntry> found = new ArrayList<>();
     /// Start of the unread offsets in the current queue, and the number of matches.
@@ -45,12 +45,12 @@ final class TagScan {
             Executor later,
             AdminRequest.QueryMessage request,
             List<QueueKey> topic,
-            int most) {
+            int max) {
         queues = indexes.queues();
         times = indexes.times();
         this.later = later;
         this.request = request;
-        this.most = most;
+        this.max = max;
         left = new ArrayDeque<>(topic);
     }
 
@@ -62,7 +62,7 @@ final class TagScan {
         var queue = left.peek();
         if (queue == null) {
             found.sort(Comparator.comparingLong(QueueEntry::position).reversed());
-            searcher.found(found.subList(0, Math.min(most, found.size())));
+            searcher.found(found.subList(0, Math.min(max, found.size())));
             return;
         }
         try {
@@ -72,7 +72,7 @@ final class TagScan {
             searcher.failed(e);
             return;
         }
-        if (begin >= end || foundHere >= most) {
+        if (begin >= end || foundHere >= max) {
             left.poll();
             end = -1;
         }
@@ -91,7 +91,7 @@ final class TagScan {
         int tagHash = (int) TagHash.of(request.key());
         long from = Math.max(begin, end - ENTRIES_AT_ONCE);
         for (var entry : queues.get(queue, from, (int) Math.max(0, end - from)).reversed()) {
-            if (entry.tagHash() != tagHash || foundHere == most) continue;
+            if (entry.tagHash() != tagHash || foundHere == max) continue;
             found.add(entry);
             foundHere++;
         }

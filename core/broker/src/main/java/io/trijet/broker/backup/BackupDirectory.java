@@ -50,12 +50,16 @@ final class BackupDirectory {
         var found = identity(root);
         if (found.isEmpty()) {
             if (!root.names().isEmpty())
-                throw new BackupRejectedException("the directory contains other files (" + root.names().getFirst() + "): specify an empty directory or that of an earlier backup");
+                throw new BackupRejectedException("the directory contains other files ("
+                        + root.names().getFirst() + "): specify an empty directory or that of an earlier backup");
             DataDirectory.format(root, expected);
         } else if (!found.get().node().equals(NODE)) {
-            throw new BackupRejectedException("this is the data directory of node " + found.get().node() + ": specify an empty directory or that of an earlier backup");
+            throw new BackupRejectedException("this is the data directory of node "
+                    + found.get().node() + ": specify an empty directory or that of an earlier backup");
         } else if (!found.get().clusterId().equals(cluster.id())) {
-            throw new BackupRejectedException("this is a backup of another cluster, with id " + found.get().clusterId() + "; the running cluster has id " + cluster.id() + ": specify an empty directory");
+            throw new BackupRejectedException("this is a backup of another cluster, with id "
+                    + found.get().clusterId() + "; the running cluster has id " + cluster.id()
+                    + ": specify an empty directory");
         }
         var taken = DataDirectory.take(root, expected, cluster.shards(), "trijet backup");
         if (taken.shards().size() < cluster.shards().size()) DataDirectory.grow(root, taken, cluster.shards());
@@ -102,14 +106,14 @@ final class BackupDirectory {
                 .isPresent();
     }
 
-    WaitedLog log(LogThread thread, int number) throws BackupRejectedException, IOException {
+    BlockingLog log(LogThread thread, int number) throws BackupRejectedException, IOException {
         var shard = cluster.shards().get(number);
         var usual = StorageConfig.withSegments(cluster.segmentBytes());
         // Nothing is written ahead: nobody waits for the next record, and the disk may be small.
         var config = new StorageConfig(
                 cluster.segmentBytes(), usual.maxRecordBytes(), usual.batchBytes(), 0, usual.markInterval(), false);
         try {
-            return WaitedLog.open(
+            return BlockingLog.open(
                     thread, DataDirectory.shard(root, number), new LogIdentity(cluster.id(), shard), config);
         } catch (IOException e) {
             if (!(e.getCause() instanceof DamagedLogException damage)) throw e;
@@ -134,7 +138,7 @@ final class BackupDirectory {
 
     /// Durable on return; counts once a manifest names it.
     void save(int shard, State state) throws IOException {
-        if (root.usableBytes() < 2 * state.bytes().byteSize()) throw WaitedLog.diskIsFull();
+        if (root.usableBytes() < 2 * state.bytes().byteSize()) throw BlockingLog.diskIsFull();
         new StoredValue(DataDirectory.shard(root, shard), STATE + state.position())
                 .write(state.bytes().toArray(ValueLayout.JAVA_BYTE));
     }

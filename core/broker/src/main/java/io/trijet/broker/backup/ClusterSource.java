@@ -2,8 +2,8 @@
 package io.trijet.broker.backup;
 
 import io.trijet.storage.LogPoint;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -46,7 +46,7 @@ public interface ClusterSource {
     Optional<MemorySegment> records(String shard, long from) throws IOException;
 
     /// What comes next of the messages that the shard keeps besides its log. Waits for a node that knows.
-    KeptAnswer kept(String shard, KeptAsk ask) throws IOException;
+    KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
 
     /// The youngest checkpoint. Waits for a node that has one.
     State state(String shard) throws IOException;

@@ -2,8 +2,8 @@
 package io.trijet.broker.backup;
 
 import io.trijet.environment.Clock;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
@@ -65,8 +65,9 @@ public final class FailoverSource implements ClusterSource {
             case ConfirmedEnd.At(long position) -> OptionalLong.of(position);
             case ConfirmedEnd.Unsupported() -> OptionalLong.empty();
             case ConfirmedEnd.NoLeader() ->
-                throw new IOException(
-                        node.address() + " cannot reach a leader of " + shard + ", so it may lack acknowledged messages: start the nodes" + " that are down, or copy what it has with --without-leader");
+                throw new IOException(node.address() + " cannot reach a leader of " + shard
+                        + ", so it may lack acknowledged messages: start the nodes"
+                        + " that are down, or copy what it has with --without-leader");
         });
     }
 
@@ -75,7 +76,9 @@ public final class FailoverSource implements ClusterSource {
         return ask(node -> {
             var extent = node.extent(shard, end);
             if (extent.safeEnd() < end)
-                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd() + ", but this backup up to " + end + ": start the nodes that are down; if a promotion" + " discarded messages, back up to an empty directory");
+                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd()
+                        + ", but this backup up to " + end + ": start the nodes that are down; if a promotion"
+                        + " discarded messages, back up to an empty directory");
             return extent;
         });
     }
@@ -85,13 +88,14 @@ public final class FailoverSource implements ClusterSource {
         return ask(node -> {
             var records = node.records(shard, from);
             if (records.isPresent() && records.get().byteSize() == 0)
-                throw new IOException(node.address() + " does not have the log after position " + from + " of " + shard);
+                throw new IOException(
+                        node.address() + " does not have the log after position " + from + " of " + shard);
             return records;
         });
     }
 
     @Override
-    public KeptAnswer kept(String shard, KeptAsk ask) throws IOException {
+    public KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException {
         return ask(node -> node.kept(shard, ask));
     }
 
@@ -117,8 +121,8 @@ public final class FailoverSource implements ClusterSource {
             var why = String.join("\n", reasons);
             if (patience.clock.nanos() - deadline >= 0) throw new IOException(why);
             if (isFirst)
-                patience.whenWaiting.accept(
-                        "waiting up to " + patience.limit.toSeconds() + " s for a node that can continue the backup:\n" + why);
+                patience.whenWaiting.accept("waiting up to " + patience.limit.toSeconds()
+                        + " s for a node that can continue the backup:\n" + why);
             patience.pause.of(PAUSE);
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.backup;
 
-import io.trijet.broker.backup.WaitedLog.NewRecord;
+import io.trijet.broker.backup.BlockingLog.NewRecord;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.environment.Disk;
 import io.trijet.replication.mode.ReplicationFactory;
@@ -53,16 +53,19 @@ public final class Restore implements NodeDirectory.Contents {
         var shards = manifest.shards().stream().map(BackupManifest.Shard::name).toList();
         if (!shards.equals(config.shards()))
             throw new BackupRejectedException(
-                    "the backup has the broker names " + String.join(",", shards) + ", but the configuration has " + String.join(",", config.shards()) + ": set groups = " + String.join(",", shards));
+                    "the backup has the broker names " + String.join(",", shards) + ", but the configuration has "
+                            + String.join(",", config.shards()) + ": set groups = " + String.join(",", shards));
         if (segmentBytes != config.settings().storage().segmentBytes())
-            throw new BackupRejectedException("the backup was taken with segment-size = " + segmentBytes + ", but the configuration has " + config.settings().storage().segmentBytes() + ": set it to the backup's value");
+            throw new BackupRejectedException(
+                    "the backup was taken with segment-size = " + segmentBytes + ", but the configuration has "
+                            + config.settings().storage().segmentBytes() + ": set it to the backup's value");
     }
 
     /// The complete backup in a directory that is only read.
     public static BackupManifest manifestOf(Disk backup) throws IOException {
         return BackupManifest.read(backup)
-                .orElseThrow(() ->
-                        new IOException("the directory has no complete backup:" + " run 'trijet backup' to create one or to resume an interrupted one"));
+                .orElseThrow(() -> new IOException("the directory has no complete backup:"
+                        + " run 'trijet backup' to create one or to resume an interrupted one"));
     }
 
     @Override
@@ -82,14 +85,16 @@ public final class Restore implements NodeDirectory.Contents {
     /// Returns where the log begins.
     private long writeLog(int number, BackupManifest.Shard shard, Disk disk) throws IOException {
         var identity = new LogIdentity(config.clusterId(), shard.name());
-        try (var log = WaitedLog.open(thread, disk, identity, config.settings().storage())) {
+        try (var log =
+                BlockingLog.open(thread, disk, identity, config.settings().storage())) {
             var filling = new Filling(shard, identity, log);
             var report = LogInspection.walk(DataDirectory.shard(backup, number), segmentBytes, filling);
             if (!filling.hasBegun) filling.begin(report.start());
             filling.flush();
-            log.force();
+            log.fsync();
             if (log.last().position() < shard.end())
-                throw new IOException("the backup of " + shard.name() + " is corrupt at position " + log.last().position()
+                throw new IOException("the backup of " + shard.name() + " is corrupt at position "
+                        + log.last().position()
                         + report.damage()
                                 .map(fault -> ", in file " + fault.file() + ": " + fault.why())
                                 .orElse("") + ": use another backup");
@@ -138,13 +143,13 @@ public final class Restore implements NodeDirectory.Contents {
     private final class Filling implements LogInspection.Visitor {
         private final BackupManifest.Shard shard;
         private final LogIdentity identity;
-        private final WaitedLog log;
+        private final BlockingLog log;
         private final List<NewRecord> waiting = new ArrayList<>();
         private long waitingBytes;
         private long waitingEnd;
         private boolean hasBegun;
 
-        Filling(BackupManifest.Shard shard, LogIdentity identity, WaitedLog log) {
+        Filling(BackupManifest.Shard shard, LogIdentity identity, BlockingLog log) {
             this.shard = shard;
             this.identity = identity;
             this.log = log;
@@ -175,7 +180,8 @@ public final class Restore implements NodeDirectory.Contents {
         void flush() throws IOException {
             long end = log.append(waiting);
             if (end != waitingEnd)
-                throw new IOException("records of " + shard.name() + " expected to end at " + waitingEnd + " ended at " + end);
+                throw new IOException(
+                        "records of " + shard.name() + " expected to end at " + waitingEnd + " ended at " + end);
             waiting.clear();
             waitingBytes = 0;
             progress.at(end);

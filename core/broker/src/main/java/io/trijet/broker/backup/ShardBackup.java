@@ -28,14 +28,14 @@ final class ShardBackup {
     private final BackupDirectory directory;
     private final int number;
     private final String shard;
-    private final WaitedLog log;
+    private final BlockingLog log;
     private final KeptBackup kept;
     private final BackupProgress progress;
 
     /// The last end that the log was copied to came from a leader.
     private boolean isConfirmed;
 
-    ShardBackup(ClusterSource source, BackupDirectory directory, int number, WaitedLog log, BackupProgress progress)
+    ShardBackup(ClusterSource source, BackupDirectory directory, int number, BlockingLog log, BackupProgress progress)
             throws BackupRejectedException, IOException {
         this.source = source;
         this.directory = directory;
@@ -68,23 +68,25 @@ final class ShardBackup {
             kept.dropUnserved(TopicStarts.in(snapshot.nextOffsets()), snapshot.logStart());
         }
         if (kept.archivedBytes() > 0)
-            progress.note(
-                    Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard + " are in the archive only: a restore needs the archive," + " which keeps them until archive-grace after their retention ends");
+            progress.note(Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard
+                    + " are in the archive only: a restore needs the archive,"
+                    + " which keeps them until archive-grace after their retention ends");
         return done(start, OptionalLong.of(state.position()), kept.numbers());
     }
 
     private BackupManifest.Shard done(long start, OptionalLong state, List<Long> keptFiles) throws IOException {
         if (!isConfirmed)
-            progress.note(
-                    "no leader has confirmed the end of " + shard + ": the backup has what the node had, which may be incomplete; leaders confirm" + " the end after 'trijet upgrade --finish', unless --without-leader is given");
-        log.force();
+            progress.note("no leader has confirmed the end of " + shard
+                    + ": the backup has what the node had, which may be incomplete; leaders confirm"
+                    + " the end after 'trijet upgrade --finish', unless --without-leader is given");
+        log.fsync();
         var last = log.last();
         return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));
     }
 
-    /// Copies the log up to its current end, and at least up to `least`. Returns the position below which the
+    /// Copies the log up to its current end, and at least up to `min`. Returns the position below which the
     /// cluster or the backup does not have the log.
-    private long continueLog(long least) throws BackupRejectedException, IOException {
+    private long continueLog(long min) throws BackupRejectedException, IOException {
         var confirmed = source.confirmedEnd(shard);
         isConfirmed = confirmed.isPresent();
         var extent = extent(confirmed);
@@ -92,7 +94,7 @@ final class ShardBackup {
             beginAnew(extent, gaveUpMessages());
             kept.clear();
         }
-        copyLog(extent, Math.max(least, Math.max(extent.safeEnd(), confirmed.orElse(0))));
+        copyLog(extent, Math.max(min, Math.max(extent.safeEnd(), confirmed.orElse(0))));
         return Math.max(log.startPoint().position(), extent.start().position());
     }
 
@@ -136,7 +138,8 @@ final class ShardBackup {
     }
 
     private String gaveUpMessages() {
-        return "the cluster discarded messages of " + shard + " that this backup has, in a promotion or a forced recovery";
+        return "the cluster discarded messages of " + shard
+                + " that this backup has, in a promotion or a forced recovery";
     }
 
     /// `why` is the reason that the copy cannot be continued. A complete backup is kept.

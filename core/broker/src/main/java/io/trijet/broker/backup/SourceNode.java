@@ -4,8 +4,8 @@ package io.trijet.broker.backup;
 import io.trijet.broker.backup.ClusterSource.Cluster;
 import io.trijet.broker.backup.ClusterSource.Extent;
 import io.trijet.broker.backup.ClusterSource.State;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public interface SourceNode {
     Optional<MemorySegment> records(String shard, long from) throws IOException;
 
     /// `Whole` only if nothing more is kept below the position that was asked for.
-    KeptAnswer kept(String shard, KeptAsk ask) throws IOException;
+    KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
 
     /// The youngest checkpoint; empty before the first.
     Optional<State> state(String shard) throws IOException;

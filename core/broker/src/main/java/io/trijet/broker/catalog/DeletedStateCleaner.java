@@ -38,7 +38,7 @@ public final class DeletedStateCleaner implements Feature {
 
     private void deleteTopic(CatalogRequest.DeleteTopic request, Exchange exchange) {
         if (topics.isSystem(request.topic())) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
+            exchange.reject(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
         } else {
             delete(new StateChange.TopicsDeleted(List.of(request.topic())), exchange);
         }

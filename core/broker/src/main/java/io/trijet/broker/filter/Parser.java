@@ -131,9 +131,9 @@ final class Parser {
         expect(Kind.AND, "AND and the upper bound");
         var high = sizable(operator, signed());
         sizable(operator, value);
-        boolean isEmpty = low instanceof Constant(var least)
-                && high instanceof Constant(var most)
-                && Value.compareSize(most, least, order -> order < 0) == Truth.TRUE;
+        boolean isEmpty = low instanceof Constant(var min)
+                && high instanceof Constant(var max)
+                && Value.compareSize(max, min, order -> order < 0) == Truth.TRUE;
         if (wanted && isEmpty)
             throw new BadExpressionException(operator.at(), "BETWEEN needs the smaller number first");
         return wanted
@@ -246,7 +246,9 @@ final class Parser {
         if (hasNull) throw new BadExpressionException(operator.at(), "nothing equals NULL: use IS NULL or IS NOT NULL");
         boolean isMixed =
                 left instanceof Constant(Truth _) && right instanceof Constant(var value) && !(value instanceof Truth);
-        if (isMixed) throw new BadExpressionException(operator.at(), "TRUE and FALSE cannot be compared with a string or a number");
+        if (isMixed)
+            throw new BadExpressionException(
+                    operator.at(), "TRUE and FALSE cannot be compared with a string or a number");
         return new Equal(left, right);
     }
 
@@ -258,9 +260,8 @@ final class Parser {
     }
 
     private void checkLevels(Token token) throws BadExpressionException {
-        if (level + chained > SqlFilter.MOST_LEVELS)
-            throw new BadExpressionException(
-                    token.at(), "more than " + SqlFilter.MOST_LEVELS + " levels of nesting");
+        if (level + chained > SqlFilter.MAX_LEVELS)
+            throw new BadExpressionException(token.at(), "more than " + SqlFilter.MAX_LEVELS + " levels of nesting");
     }
 
     private Token take() throws BadExpressionException {

@@ -14,9 +14,9 @@ public final class SqlFilter {
     /// The expression type of subscriptions by SQL.
     public static final String TYPE = "SQL92";
 
-    public static final int MOST_CHARACTERS = 16_384;
+    public static final int MAX_CHARACTERS = 16_384;
     /// Parentheses, signs, `NOT`s and chained comparisons within each other.
-    public static final int MOST_LEVELS = 100;
+    public static final int MAX_LEVELS = 100;
 
     /// Result of parsing a filter.
     public sealed interface Parsed {
@@ -45,9 +45,9 @@ public final class SqlFilter {
     }
 
     public static Parsed parse(String text) {
-        if (text.length() > MOST_CHARACTERS) {
+        if (text.length() > MAX_CHARACTERS) {
             return new Parsed.Bad(
-                    "the SQL filter has " + text.length() + " characters; the maximum is " + MOST_CHARACTERS);
+                    "the SQL filter has " + text.length() + " characters; the maximum is " + MAX_CHARACTERS);
         }
         try {
             var parser = new Parser(text);

@@ -31,7 +31,7 @@ sealed interface Value {
     }
 
     /// Longer text is no number, because parsing takes longer with each digit.
-    int MOST_DIGITS = 1000;
+    int MAX_DIGITS = 1000;
 
     /// Compares two values other than `None`. Text is parsed as the other value's type.
     static Value compare(Value left, Value right, IntPredicate holds) {
@@ -100,7 +100,7 @@ sealed interface Value {
 
     /// A cheap check that avoids most exceptions for text that is no number.
     private static boolean mayBeNumber(String text) {
-        if (text.isEmpty() || text.length() > MOST_DIGITS) return false;
+        if (text.isEmpty() || text.length() > MAX_DIGITS) return false;
         char first = text.charAt(0);
         return first <= '9' || first == 'N' || first == 'I' || first >= 0x80;
     }

@@ -55,8 +55,10 @@ final class ForeignBroker {
     }
 
     /// How many of these are new.
-    long countNew(List<TopicConfig> told) {
-        return told.stream().filter(topic -> !topics.containsKey(topic.name())).count();
+    long countNew(List<TopicConfig> reported) {
+        return reported.stream()
+                .filter(topic -> !topics.containsKey(topic.name()))
+                .count();
     }
 
     void put(TopicConfig topic, boolean isReadOnly) {

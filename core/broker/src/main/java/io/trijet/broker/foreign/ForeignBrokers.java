@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// Owned by the first shard's lane.
 public final class ForeignBrokers {
     private static final Pattern NAME = Pattern.compile("[!-~]{1,255}");
-    private static final long MOST_TIMEOUT_MILLIS = 3_600_000;
+    private static final long MAX_TIMEOUT_MILLIS = 3_600_000;
 
     private final NodeConfig config;
     private final Clock clock;
@@ -66,7 +66,7 @@ public final class ForeignBrokers {
         var broker = brokers.computeIfAbsent(replica.broker(), name -> new ForeignBroker(name, replica.cluster()));
         broker.processes.entrySet().removeIf(one -> one.getKey() != replica.id() && isAt(replica, one.getValue()));
         var version = request.topics().version();
-        long timeoutNanos = Math.clamp(request.timeoutMillis(), 1, MOST_TIMEOUT_MILLIS) * 1_000_000;
+        long timeoutNanos = Math.clamp(request.timeoutMillis(), 1, MAX_TIMEOUT_MILLIS) * 1_000_000;
         var process = new BrokerProcess(
                 replica.address(),
                 request.haAddress(),
@@ -104,7 +104,8 @@ public final class ForeignBrokers {
         if (!areNames)
             return Optional.of("broker and cluster names must have 1 to 255 printable characters and no spaces");
         if (config.shards().contains(replica.broker()))
-            return Optional.of("this cluster already has a broker name " + replica.broker() + ": rename it in one of the two clusters (groups, brokerName)");
+            return Optional.of("this cluster already has a broker name " + replica.broker()
+                    + ": rename it in one of the two clusters (groups, brokerName)");
         return Optional.empty();
     }
 
@@ -113,24 +114,25 @@ public final class ForeignBrokers {
         boolean isEarlier =
                 before.version().stateVersion() > request.topics().version().stateVersion();
         if (isAt(request.replica(), before) || !isEarlier) return Optional.empty();
-        return Optional.of(
-                "another broker has replaced " + request.replica().address() + ": " + before.address());
+        return Optional.of("another broker has replaced " + request.replica().address() + ": " + before.address());
     }
 
     private Optional<String> limitFault(RegisterBroker request) {
         var name = request.replica().broker();
-        var told = request.topics().topics();
+        var reported = request.topics().topics();
         boolean isNew = before(request.replica()).isEmpty();
         // A single-topic update from an unknown broker, which will report all its topics within half a minute.
-        if (isNew && told.size() == 1)
-            return Optional.of("broker " + name + " is not registered yet: a registration with a single topic is not sufficient");
-        int most = config.limits().count(Limit.MAX_FOREIGN_BROKERS);
-        if (isNew && processCount() >= most)
-            return Optional.of("the maximum of " + most + " foreign brokers is reached: max-foreign-brokers");
+        if (isNew && reported.size() == 1)
+            return Optional.of(
+                    "broker " + name + " is not registered yet: a registration with a single topic is not sufficient");
+        int max = config.limits().count(Limit.MAX_FOREIGN_BROKERS);
+        if (isNew && processCount() >= max)
+            return Optional.of("the maximum of " + max + " foreign brokers is reached: max-foreign-brokers");
         var known = Optional.ofNullable(brokers.get(name));
-        long added = known.map(broker -> broker.countNew(told)).orElse((long) told.size());
-        if (topicCount() + added > mostTopics())
-            return Optional.of("foreign brokers would have more than " + mostTopics() + " topics, counted once per broker name: max-foreign-topics");
+        long added = known.map(broker -> broker.countNew(reported)).orElse((long) reported.size());
+        if (topicCount() + added > maxTopics())
+            return Optional.of("foreign brokers would have more than " + maxTopics()
+                    + " topics, counted once per broker name: max-foreign-topics");
         return Optional.empty();
     }
 
@@ -201,12 +203,12 @@ public final class ForeignBrokers {
     void setQueues(String topic, List<QueueCounts> queues) {
         for (var counts : queues) {
             var broker = brokers.get(counts.brokerName());
-            if (broker != null && (broker.topics.containsKey(topic) || topicCount() < mostTopics()))
+            if (broker != null && (broker.topics.containsKey(topic) || topicCount() < maxTopics()))
                 broker.put(topic, counts);
         }
     }
 
-    private int mostTopics() {
+    private int maxTopics() {
         return config.limits().count(Limit.MAX_FOREIGN_TOPICS);
     }
 

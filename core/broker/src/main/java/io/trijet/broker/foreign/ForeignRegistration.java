@@ -67,7 +67,7 @@ public final class ForeignRegistration implements Feature {
         handlers.on(request, (content, exchange) -> {
             if (isOn) handler.handle(content, exchange);
             else
-                exchange.refuse(
+                exchange.reject(
                         ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
                         "brokers of other clusters cannot register here: set foreign-brokers = true to allow it");
         });
@@ -79,7 +79,7 @@ public final class ForeignRegistration implements Feature {
         var fault = brokers.register(request, exchange.connection());
         if (fault.isPresent()) {
             context.meter().add(BrokerMetric.FOREIGN_BROKERS_REFUSED, 1);
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, fault.get());
+            exchange.reject(ResponseCode.SYSTEM_ERROR, fault.get());
             return;
         }
         watch(exchange.connection());

@@ -49,7 +49,7 @@ public final class ClusterForming {
     private static final long AGAIN_NANOS = 300_000_000L;
     /// After so many questions without an answer, half a minute, a member that is connected is of an
     /// earlier version.
-    private static final int MOST_QUESTIONS = 100;
+    private static final int MAX_REQUESTS = 100;
 
     private final Disk disk;
     private final NodeId self;
@@ -61,7 +61,7 @@ public final class ClusterForming {
     private final Lane lane;
     private final Clock clock;
     private final Meter meter;
-    private final long question;
+    private final long requestNumber;
     private final Consumer<Optional<IOException>> whenDecided;
     private final Map<NodeId, Peer> peers = new HashMap<>();
     private boolean isDecided;
@@ -82,7 +82,7 @@ public final class ClusterForming {
         }
 
         boolean isFormedUnknown() {
-            return !isConfiguredOtherwise && (isFormed || (unformed.isEmpty() && asked >= MOST_QUESTIONS));
+            return !isConfiguredOtherwise && (isFormed || (unformed.isEmpty() && asked >= MAX_REQUESTS));
         }
     }
 
@@ -103,7 +103,7 @@ public final class ClusterForming {
         this.lane = lane;
         clock = environment.clock();
         meter = environment.meter();
-        question = environment.randomness().nextLong();
+        requestNumber = environment.randomness().nextLong();
         this.whenDecided = whenDecided;
         initialMembers = InitialMembers.read(disk);
         level = FeatureLevel.open(disk).current();
@@ -122,7 +122,7 @@ public final class ClusterForming {
 
     /// Starts to answer others and, if this directory is undecided, to ask them. On the lane.
     public void start() {
-        if (isDecided) tell();
+        if (isDecided) report();
         else askAll();
         network.onReceive(CHANNEL, lane, new Incoming());
     }
@@ -137,7 +137,7 @@ public final class ClusterForming {
         if (isDecided) return;
         peers.forEach((member, peer) -> {
             if (peer.unformed.isEmpty()) peer.asked++;
-            send(member, Kind.ASK, question, configured(""));
+            send(member, Kind.ASK, requestNumber, configured(""));
         });
         decide();
         describe();
@@ -157,33 +157,34 @@ public final class ClusterForming {
     }
 
     private void answer(NodeId from, FormingMessage asked) {
-        if (isDecided) send(from, Kind.FORMED, asked.question(), new TreeMap<>(initialMembers));
-        else send(from, Kind.UNFORMED, asked.question(), configured(directoryId));
+        if (isDecided) send(from, Kind.FORMED, asked.requestNumber(), new TreeMap<>(initialMembers));
+        else send(from, Kind.UNFORMED, asked.requestNumber(), configured(directoryId));
     }
 
-    private void learn(NodeId from, FormingMessage told) {
+    private void learn(NodeId from, FormingMessage reported) {
         var peer = peers.computeIfAbsent(from, _ -> new Peer());
-        if (told.kind() == Kind.UNFORMED) {
-            peer.isConfiguredOtherwise = !List.copyOf(told.members().keySet()).equals(members);
-            peer.unformed = Optional.ofNullable(told.members().get(from)).filter(_ -> !peer.isConfiguredOtherwise);
+        if (reported.kind() == Kind.UNFORMED) {
+            peer.isConfiguredOtherwise =
+                    !List.copyOf(reported.members().keySet()).equals(members);
+            peer.unformed = Optional.ofNullable(reported.members().get(from)).filter(_ -> !peer.isConfiguredOtherwise);
         } else {
             peer.isFormed = true;
             peer.unformed = Optional.empty();
-            peer.isConfiguredOtherwise = !fits(told);
-            if (!told.members().isEmpty() && !peer.isConfiguredOtherwise) {
-                listed = told.nodes();
-                take(told.members(), Math.clamp(told.level(), FeatureLevel.FIRST, FeatureLevel.NEWEST));
+            peer.isConfiguredOtherwise = !fits(reported);
+            if (!reported.members().isEmpty() && !peer.isConfiguredOtherwise) {
+                listed = reported.nodes();
+                take(reported.members(), Math.clamp(reported.level(), FeatureLevel.FIRST, FeatureLevel.NEWEST));
             }
         }
         decide();
     }
 
     /// Once the nodes have changed, the cluster's list counts, and not what is configured here.
-    private boolean fits(FormingMessage told) {
-        if (told.nodes().isAsFormed())
-            return told.members().isEmpty()
-                    || List.copyOf(told.members().keySet()).equals(members);
-        return told.nodes().present().stream().anyMatch(node -> node.node().equals(self));
+    private boolean fits(FormingMessage reported) {
+        if (reported.nodes().isAsFormed())
+            return reported.members().isEmpty()
+                    || List.copyOf(reported.members().keySet()).equals(members);
+        return reported.nodes().present().stream().anyMatch(node -> node.node().equals(self));
     }
 
     private void decide() {
@@ -217,15 +218,15 @@ public final class ClusterForming {
         level = clusterLevel;
         isDecided = true;
         LOG.info("cluster formed node={} votes={}", self, directoryId.equals(initialMembers.get(self)));
-        tell();
+        report();
     }
 
-    private void tell() {
+    private void report() {
         waitsFor = "";
         try {
             if (isPending(disk)) {
                 disk.delete(FILE);
-                disk.forceNames();
+                disk.fsyncNames();
             }
             whenDecided.accept(Optional.empty());
         } catch (IOException e) {
@@ -243,10 +244,14 @@ public final class ClusterForming {
             else if (!member.equals(self) && (peer == null || !peer.isHeard())) missing.add(member);
         }
         if (!different.isEmpty())
-            waitsFor = "the cluster is not formed yet: the configuration of " + different + " lists members other than " + members + ": use the same list on every node";
+            waitsFor = "the cluster is not formed yet: the configuration of " + different + " lists members other than "
+                    + members + ": use the same list on every node";
         else if (!missing.isEmpty())
-            waitsFor =
-                    "the cluster is not formed yet: " + missing + " cannot be reached. Run 'trijet format' and 'trijet server' there too, with the same" + " members, cluster and secret-file. If this directory replaces a lost one and the other" + " nodes are already running, run 'trijet format' here again with --cluster-id ID," + " where ID is clusterId in /v1/node of any of them; this directory holds no messages yet";
+            waitsFor = "the cluster is not formed yet: " + missing
+                    + " cannot be reached. Run 'trijet format' and 'trijet server' there too, with the same"
+                    + " members, cluster and secret-file. If this directory replaces a lost one and the other"
+                    + " nodes are already running, run 'trijet format' here again with --cluster-id ID,"
+                    + " where ID is clusterId in /v1/node of any of them; this directory holds no messages yet";
         else waitsFor = "the cluster is being formed: wait";
     }
 
@@ -256,14 +261,14 @@ public final class ClusterForming {
             var decoded = FormingMessage.decode(message);
             if (decoded.isEmpty()) meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
             else if (decoded.get().kind() == Kind.ASK) answer(from, decoded.get());
-            else if (!isDecided && decoded.get().question() == question) learn(from, decoded.get());
+            else if (!isDecided && decoded.get().requestNumber() == requestNumber) learn(from, decoded.get());
         }
 
         /// It may be another process than before, on another disk.
         @Override
         public void connected(NodeId member) {
             peers.put(member, new Peer());
-            if (!isDecided) send(member, Kind.ASK, question, configured(""));
+            if (!isDecided) send(member, Kind.ASK, requestNumber, configured(""));
         }
 
         @Override

@@ -24,9 +24,9 @@ import java.util.TreeMap;
 /// The list (`NodeList`) is present once the nodes have changed, which earlier versions never see. It starts with a
 /// number, the first word without `=`.
 ///
-/// `level` is the cluster's feature level as the sender knows it. `question` is a nonce chosen by the requesting
+/// `level` is the cluster's feature level as the sender knows it. `requestNumber` is a nonce chosen by the requesting
 /// process. A response echoes it, which proves that it was sent to this process.
-record FormingMessage(Kind kind, long question, int level, SortedMap<NodeId, String> members, NodeList nodes) {
+record FormingMessage(Kind kind, long requestNumber, int level, SortedMap<NodeId, String> members, NodeList nodes) {
     private static final int LONGEST = 65_536;
 
     enum Kind {
@@ -42,7 +42,7 @@ record FormingMessage(Kind kind, long question, int level, SortedMap<NodeId, Str
     MemorySegment encode() {
         var text = new StringBuilder(kind.name())
                 .append(' ')
-                .append(Long.toHexString(question))
+                .append(Long.toHexString(requestNumber))
                 .append(' ')
                 .append(level);
         members.forEach(

@@ -47,7 +47,9 @@ public final class InitialMembers {
     /// mistake itself for a majority. A directory that never belonged to an initial member is not checked.
     public static void check(Set<NodeId> initialMembers, List<NodeId> members) throws IOException {
         if (initialMembers.isEmpty() || initialMembers.equals(Set.copyOf(members))) return;
-        throw new IOException("the data directory belongs to a cluster of " + new TreeSet<>(initialMembers) + ", but this node is configured for " + members + ": correct 'members', or use another data directory. To add nodes, use 'trijet node add'");
+        throw new IOException("the data directory belongs to a cluster of " + new TreeSet<>(initialMembers)
+                + ", but this node is configured for " + members
+                + ": correct 'members', or use another data directory. To add nodes, use 'trijet node add'");
     }
 
     /// Empty if this directory never belonged to an initial member.

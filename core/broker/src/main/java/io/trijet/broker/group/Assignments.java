@@ -47,7 +47,7 @@ public final class Assignments implements Feature {
         var query = request.query();
         var onEach = topics.onEach(query.topic());
         if (onEach.isEmpty()) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + query.topic());
+            exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + query.topic());
             return;
         }
         var queues = new ArrayList<MessageQueue>();
@@ -65,7 +65,7 @@ public final class Assignments implements Feature {
         } else if (byCircle || query.strategy().equals("AVG")) {
             peers.whenKnown(exchange, () -> answerShare(queues, query, byCircle, exchange));
         } else {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.INVALID_PARAMETER,
                     "strategy " + query.strategy() + " is not supported; use AVG or AVG_BY_CIRCLE");
         }
@@ -109,9 +109,11 @@ public final class Assignments implements Feature {
     private void setMode(CatalogRequest.SetRequestMode request, Exchange exchange) {
         var setting = request.setting();
         if (Names.isRetryTopic(setting.topic())) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "the request mode of a retry topic cannot be set: it follows that of its group's other topics");
+            exchange.reject(
+                    ResponseCode.NO_PERMISSION,
+                    "the request mode of a retry topic cannot be set: it follows that of its group's other topics");
         } else if (topics.onEach(setting.topic()).isEmpty()) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + setting.topic());
+            exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + setting.topic());
         } else {
             modes.set(setting, exchange);
         }

@@ -22,11 +22,11 @@ public final class ClientPushes {
     /// Maximum number of requests that wait for an answer.
     static final int MAX_WAITING = 10_000;
 
-    private record Question(Connection connection, Lane.Timer timer, Consumer<Optional<Response>> whenKnown) {}
+    private record PendingPush(Connection connection, Lane.Timer timer, Consumer<Optional<Response>> whenKnown) {}
 
     private final Clock clock;
     private final Lane lane;
-    private final Map<Integer, Question> waiting = new HashMap<>();
+    private final Map<Integer, PendingPush> waiting = new HashMap<>();
     private int lastOpaque;
 
     public ClientPushes(Clock clock, Lane lane) {
@@ -35,7 +35,7 @@ public final class ClientPushes {
     }
 
     /// Sends a request without waiting for an answer.
-    void tell(Connection connection, Push push) {
+    void report(Connection connection, Push push) {
         assert push.isOneWay() : "push " + push.code() + " expects a response";
         connection.push(FrameCodec.encodePush(push, ++lastOpaque));
     }
@@ -44,7 +44,7 @@ public final class ClientPushes {
     /// many requests wait.
     boolean ask(Connection connection, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
         if (connection instanceof SessionConnection) {
-            whenKnown.accept(Optional.of(Response.refuse(
+            whenKnown.accept(Optional.of(Response.reject(
                     ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "this request is not relayed to version 5 clients")));
             return true;
         }
@@ -53,17 +53,17 @@ public final class ClientPushes {
         var timer = lane.at(clock.nanos() + timeoutNanos, () -> {
             if (waiting.remove(opaque) != null) whenKnown.accept(Optional.empty());
         });
-        waiting.put(opaque, new Question(connection, timer, whenKnown));
+        waiting.put(opaque, new PendingPush(connection, timer, whenKnown));
         connection.push(FrameCodec.encodePush(push, opaque));
         return true;
     }
 
     /// Handles an answer. Ignores it unless it comes from the client that was asked.
     void answered(Frame answer, Connection connection) {
-        var question = waiting.get(answer.opaque());
-        if (question == null || !question.connection.equals(connection)) return;
+        var query = waiting.get(answer.opaque());
+        if (query == null || !query.connection.equals(connection)) return;
         waiting.remove(answer.opaque());
-        question.timer.cancel();
-        question.whenKnown.accept(Optional.of(Response.of(answer)));
+        query.timer.cancel();
+        query.whenKnown.accept(Optional.of(Response.of(answer)));
     }
 }

@@ -58,7 +58,7 @@ public final class ClientQueries implements Feature {
     private void ids(ConsumerRequest.ConsumerIds request, Exchange exchange) {
         var ids = known.idsOf(request.group());
         if (ids.isEmpty()) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "no consumer of group " + request.group() + " is connected");
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "no consumer of group " + request.group() + " is connected");
         } else {
             exchange.answer(Response.ok(NameList.consumerIds(List.copyOf(ids)).encode()));
         }
@@ -67,7 +67,7 @@ public final class ClientQueries implements Feature {
     private void consumers(AdminRequest.ConsumerConnectionsOf request, Exchange exchange) {
         var membership = known.firstMembership(request.group());
         if (membership == null) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.CONSUMER_NOT_ONLINE, "no consumer of group " + request.group() + " is connected");
             return;
         }
@@ -92,7 +92,7 @@ public final class ClientQueries implements Feature {
     private void producers(AdminRequest.ProducerConnectionsOf request, Exchange exchange) {
         var found = known.producersOf(request.producerGroup());
         if (found.isEmpty()) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SYSTEM_ERROR, "no producer of group " + request.producerGroup() + " is connected");
         } else {
             exchange.answer(Response.ok(new ProducerConnections(connections(found)).encode()));

@@ -96,29 +96,31 @@ public final class ConsumerOffsets {
         return taken ? reset : OptionalLong.empty();
     }
 
-    /// Passes the result of `look` to `tell` once it can no longer be reverted: this node was certainly the leader
+    /// Passes the result of `look` to `report` once it can no longer be reverted: this node was certainly the leader
     /// at the time of the request, and the progress that it knew is safe. If no replica can make anything safe, the
     /// known state is used as it is.
-    <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> tell) {
+    <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> report) {
         replication.confirmLead(
-                () -> exchange.guard(() -> whenSafe(exchange, look, tell)),
+                () -> exchange.guard(() -> whenSafe(exchange, look, report)),
                 () -> exchange.abandon("this node is no longer the leader, and its offsets may be stale"));
     }
 
-    private <T> void whenSafe(Exchange exchange, Supplier<T> look, Consumer<T> tell) {
+    private <T> void whenSafe(Exchange exchange, Supplier<T> look, Consumer<T> report) {
         if (!appender.isOpen()) {
             if (exchange.request().command().needsLeader()) exchange.askAgain();
-            else exchange.refuse(ResponseCode.SYSTEM_ERROR, "leadership is changing on this node: retry shortly");
+            else exchange.reject(ResponseCode.SYSTEM_ERROR, "leadership is changing on this node: retry shortly");
             return;
         }
         if (!waiting.hasRoom(0)) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many requests are waiting for offsets to be committed; try again");
+            exchange.reject(
+                    ResponseCode.SYSTEM_BUSY,
+                    "[OVERLOAD] too many requests are waiting for offsets to be committed; try again");
             return;
         }
         machine.flushOffsets();
         var found = look.get();
         appender.whenSafe(outcome -> exchange.endStored(
-                outcome, "leadership was lost before the progress was safe", () -> tell.accept(found)));
+                outcome, "leadership was lost before the progress was safe", () -> report.accept(found)));
     }
 
     /// True if nobody leads here and this follower answers all the same, as well as it can.

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the first shard's lane.
 public final class GroupAdministration implements Feature {
-    private static final int MOST_RETRY_QUEUES = 64;
+    private static final int MAX_RETRY_QUEUES = 64;
 
     private final SubscriptionGroups groups;
     private final NodeConfig config;
@@ -81,7 +81,7 @@ public final class GroupAdministration implements Feature {
         var fault = names.stream()
                 .flatMap(name -> NameRules.groupFault(name, config.settings().protocol()).stream())
                 .findFirst();
-        if (fault.isPresent()) exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+        if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
         else groups.createMissing(names, () -> exchange.answer(Response.ok()));
     }
 
@@ -102,7 +102,7 @@ public final class GroupAdministration implements Feature {
                 var after = group.withAttributes(Attributes.changed(before, group.attributes()));
                 var fault = fault(after, before);
                 if (fault.isPresent()) {
-                    exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+                    exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
                     return;
                 }
                 each.put(broker, after);
@@ -118,13 +118,15 @@ public final class GroupAdministration implements Feature {
 
     private void put(List<GroupConfig> configs, long added, Exchange exchange) {
         if (catalog().groupCount() + added > config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
-                    "max-subscription-groups = " + config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS) + " is reached; raise it, or delete unused groups");
+                    "max-subscription-groups = " + config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)
+                            + " is reached; raise it, or delete unused groups");
         } else if (!groups.hasRoomForRetryTopics(configs)) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
-                    "max-topics = " + config.limits().count(Limit.MAX_TOPICS) + " leaves no room for the retry topics; raise it, or delete unused topics");
+                    "max-topics = " + config.limits().count(Limit.MAX_TOPICS)
+                            + " leaves no room for the retry topics; raise it, or delete unused topics");
         } else if (configs.isEmpty()) {
             exchange.answer(Response.ok());
         } else {
@@ -143,21 +145,21 @@ public final class GroupAdministration implements Feature {
         if (name.isPresent()) return name;
         var attributes = Attributes.OF_GROUP.fault("group " + group.name(), attributesBefore, group.attributes());
         if (attributes.isPresent()) return attributes;
-        if (group.retryQueues() < 0 || group.retryQueues() > MOST_RETRY_QUEUES) {
-            return Optional.of("retryQueueNums must be 0 to " + MOST_RETRY_QUEUES + ", was " + group.retryQueues());
+        if (group.retryQueues() < 0 || group.retryQueues() > MAX_RETRY_QUEUES) {
+            return Optional.of("retryQueueNums must be 0 to " + MAX_RETRY_QUEUES + ", was " + group.retryQueues());
         }
         if (group.maxRetries() < -1) {
             return Optional.of("retryMaxTimes must be -1 or more, was " + group.maxRetries());
         }
         return group.retryPolicy()
-                .flatMap(_ -> level.refusal(FeatureLevel.SESSIONS, "groups with their own retry policy"));
+                .flatMap(_ -> level.rejection(FeatureLevel.SESSIONS, "groups with their own retry policy"));
     }
 
     private void describe(CatalogRequest.DescribeGroup request, Exchange exchange) {
         var scope = BrokerScope.of(exchange, brokers.get());
         var config = groups.find(request.group(), scope);
         if (config == null) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else {
             exchange.answer(Response.ok(config.encode()));

@@ -39,10 +39,10 @@ public record GroupCreator(
                         missing,
                         group -> GroupConfig.named(group.name()).toJson())
                 .build();
-        var question = RequestRouter.question(
+        var request = RequestRouter.requestFrame(
                 RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST,
                 Fields.of("trijetIfMissing", "true"),
                 Json.writeBytes(body));
-        router.ask(context.number(), question, context.config().own().broker(), context.lane(), _ -> whenDone.run());
+        router.ask(context.number(), request, context.config().own().broker(), context.lane(), _ -> whenDone.run());
     }
 }

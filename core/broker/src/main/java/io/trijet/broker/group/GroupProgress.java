@@ -124,7 +124,7 @@ public final class GroupProgress implements Feature {
     private void times(AdminRequest.DescribeConsumeTimes request, Exchange exchange) {
         var topic = sources.topics.find(request.topic());
         if (topic == null)
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
+            exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
         else
             exchange.answer(read(
                     request.group(),
@@ -150,7 +150,7 @@ public final class GroupProgress implements Feature {
             return reading.run();
         } catch (IOException e) {
             LOG.error("node={} group={} progress cannot be read: {}", node, group, e.getMessage());
-            return Response.refuse(ResponseCode.SYSTEM_ERROR, "progress cannot be read: " + e.getMessage());
+            return Response.reject(ResponseCode.SYSTEM_ERROR, "progress cannot be read: " + e.getMessage());
         }
     }
 }

@@ -132,7 +132,8 @@ public final class GroupStarts {
     /// The answer to the shard whose number is `askedBy`.
     Response answer(String group, String topic, String askedBy) {
         var shard = number(askedBy);
-        if (shard.isEmpty()) return Response.refuse(ResponseCode.INVALID_PARAMETER, QUEUES_OF_SHARD + " is not a number");
+        if (shard.isEmpty())
+            return Response.reject(ResponseCode.INVALID_PARAMETER, QUEUES_OF_SHARD + " is not a number");
         int count = queueCountAtStart(group, topic, shard.getAsInt()).orElse(NONE_ADDED);
         return Response.ok(Fields.builder().add("queueCount", count).build());
     }

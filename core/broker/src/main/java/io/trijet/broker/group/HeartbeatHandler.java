@@ -68,7 +68,7 @@ public final class HeartbeatHandler implements Feature {
         registry = clients.registry;
         known = clients.known;
         memberships = clients.memberships;
-        others.onChange(this::tell);
+        others.onChange(this::report);
         this.creator = creator;
         groups = creator.groups();
         this.pushes = pushes;
@@ -112,7 +112,7 @@ public final class HeartbeatHandler implements Feature {
                         .orElse(exchange.request().format().version()));
         var badName = NameRules.clientIdFault(client.id()).or(() -> firstBadName(client));
         if (badName.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, badName.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, badName.get());
             return;
         }
         register(heartbeat, client, exchange);
@@ -125,11 +125,11 @@ public final class HeartbeatHandler implements Feature {
         switch (registry.heartbeat(exchange.connection(), client, heartbeat.withoutSubscriptions(), now)) {
             case Registration.TooMany(var why) -> {
                 context.meter().add(BrokerMetric.HEARTBEATS_REFUSED, 1);
-                exchange.refuse(ResponseCode.SYSTEM_BUSY, why);
+                exchange.reject(ResponseCode.SYSTEM_BUSY, why);
             }
             case Registration.Registered(var groupsChanged, boolean complete) -> {
                 if (isNew) watch(exchange.connection());
-                tell(groupsChanged);
+                report(groupsChanged);
                 boolean asksAgain = heartbeat.fingerprint() == 0 || !complete;
                 creator.createMissing(client.memberships().keySet(), () -> exchange.answer(heartbeatAnswer(asksAgain)));
             }
@@ -157,7 +157,7 @@ public final class HeartbeatHandler implements Feature {
     }
 
     private void unregister(ConsumerRequest.UnregisterClient request, Exchange exchange) {
-        tell(registry.unregister(
+        report(registry.unregister(
                 exchange.connection(),
                 request.clientId(),
                 request.producerGroup().orElse(null),
@@ -169,7 +169,7 @@ public final class HeartbeatHandler implements Feature {
     private static void checkConfig(ConsumerRequest.CheckClientConfig request, Exchange exchange) {
         var subscription = request.check().subscription();
         if (!subscription.isTagExpression() && SqlFilter.of(subscription) instanceof SqlFilter.Parsed.Bad(var why)) {
-            exchange.refuse(ResponseCode.SUBSCRIPTION_PARSE_FAILED, why);
+            exchange.reject(ResponseCode.SUBSCRIPTION_PARSE_FAILED, why);
         } else {
             exchange.answer(Response.ok());
         }
@@ -177,7 +177,7 @@ public final class HeartbeatHandler implements Feature {
 
     private void watch(Connection connection) {
         if (scan == null) scan = context.after(SCAN_NANOS, this::expire);
-        connection.onClosed(context.lane(), () -> tell(registry.closed(connection)));
+        connection.onClosed(context.lane(), () -> report(registry.closed(connection)));
     }
 
     private void expire() {
@@ -191,29 +191,29 @@ public final class HeartbeatHandler implements Feature {
         context.meter().set(BrokerMetric.CLIENTS, left);
         var node = context.config().self();
         if (!expired.isEmpty()) LOG.info("node={} clients expired, consumer groups changed: {}", node, expired);
-        tell(expired);
+        report(expired);
         scan = left == 0
                 ? null
                 : context.after(Math.clamp(registry.untilExpiryNanos(now), SCAN_NANOS / 10, SCAN_NANOS), this::expire);
     }
 
-    private void tell(Set<String> changedGroups) {
+    private void report(Set<String> changedGroups) {
         if (changedGroups.isEmpty()) return;
-        if (changed.isEmpty()) context.lane().defer(this::tellMembers);
+        if (changed.isEmpty()) context.lane().defer(this::notifyMembers);
         changed.addAll(changedGroups);
     }
 
     /// Notifies every member, including the new one: each then asks for the list of members and rebalances the
     /// queues.
-    private void tellMembers() {
-        var toTell = List.copyOf(changed);
+    private void notifyMembers() {
+        var toReport = List.copyOf(changed);
         changed.clear();
-        for (var group : toTell) {
+        for (var group : toReport) {
             // A client that is registered here and elsewhere is news once.
             if (!memberships.show(group, known)) continue;
             if (!groups.config(group).notifiesChanges()) continue;
             for (var connection : registry.consumersOf(group)) {
-                if (sharesQueues(connection, group)) pushes.tell(connection, Push.consumerIdsChanged(group));
+                if (sharesQueues(connection, group)) pushes.report(connection, Push.consumerIdsChanged(group));
             }
         }
     }

@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 /// Owned by the shard's lane. Locks are also deleted with their topic or consumer group, without notifying this class,
 /// so the entries of deleted locks are purged whenever the number of entries has doubled.
 final class LockRenewals {
-    static final int LEAST_KEPT = 1024;
+    static final int MIN_KEPT = 1024;
 
     /// A queue as one consumer group locks it.
     record LockKey(String group, QueueKey queue) {}
 
     private final Predicate<LockKey> isLocked;
     private final Map<LockKey, Long> renewedNanos = new HashMap<>();
-    private int room = LEAST_KEPT;
+    private int room = MIN_KEPT;
     private long leadingSinceNanos;
 
     LockRenewals(Predicate<LockKey> isLocked) {
@@ -35,7 +35,7 @@ final class LockRenewals {
         renewedNanos.put(key, nowNanos);
         if (renewedNanos.size() <= room) return;
         renewedNanos.keySet().removeIf(known -> !known.equals(key) && !isLocked.test(known));
-        room = Math.max(LEAST_KEPT, 2 * renewedNanos.size());
+        room = Math.max(MIN_KEPT, 2 * renewedNanos.size());
     }
 
     void forget(LockKey key) {

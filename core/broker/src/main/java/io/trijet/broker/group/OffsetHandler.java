@@ -108,7 +108,7 @@ public final class OffsetHandler implements Feature {
     @Override
     public void leadership(Leadership leadership) {
         offsets.leadership(leadership);
-        parts.leadership.answerQuestions();
+        parts.leadership.completeChecks();
     }
 
     @Override
@@ -125,12 +125,12 @@ public final class OffsetHandler implements Feature {
         if (!exists(request.topic(), request.queueId(), exchange) || isForTheLeader(exchange)) return;
         var queue = new QueueKey(request.topic(), request.queueId());
         Supplier<OptionalLong> look = () -> offsets.committed(request.group(), queue);
-        Consumer<OptionalLong> tell = committed -> tell(committed, request, queue, exchange);
-        if (replication.leadership() instanceof Leadership.Leading) offsets.whenLasting(exchange, look, tell);
-        else tell.accept(look.get());
+        Consumer<OptionalLong> report = committed -> report(committed, request, queue, exchange);
+        if (replication.leadership() instanceof Leadership.Leading) offsets.whenLasting(exchange, look, report);
+        else report.accept(look.get());
     }
 
-    private void tell(
+    private void report(
             OptionalLong committed, ConsumerRequest.QueryConsumerOffset request, QueueKey queue, Exchange exchange) {
         if (committed.isPresent()) {
             exchange.answer(offset(committed.getAsLong()));
@@ -157,7 +157,7 @@ public final class OffsetHandler implements Feature {
                 else notFound(request.group(), queue, exchange);
             }
             case StartOffsetRule.Unknown() ->
-                exchange.refuse(
+                exchange.reject(
                         ResponseCode.SYSTEM_ERROR,
                         "no leader is available to determine where group " + request.group() + " starts in " + queue);
         }
@@ -179,23 +179,24 @@ public final class OffsetHandler implements Feature {
 
     private void answerStart(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {
         if (firstAdded.isEmpty())
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
-                    "the start offset of group " + group + " in " + queue + " depends on a broker name that is not responding; try again");
+                    "the start offset of group " + group + " in " + queue
+                            + " depends on a broker name that is not responding; try again");
         else if (queue.queueId() >= firstAdded.getAsInt()) exchange.answer(offset(queues.minOffset(queue)));
         else notFound(group, queue, exchange);
     }
 
     private static void notFound(String group, QueueKey queue, Exchange exchange) {
-        exchange.refuse(ResponseCode.QUERY_NOT_FOUND, "group " + group + " has never consumed " + queue);
+        exchange.reject(ResponseCode.QUERY_NOT_FOUND, "group " + group + " has never consumed " + queue);
     }
 
     private void update(ConsumerRequest.UpdateConsumerOffset request, Exchange exchange) {
         if (groups.find(request.group()) == null) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else if (request.queueOffset() < 0) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, "offset " + request.queueOffset() + " is negative");
+            exchange.reject(ResponseCode.INVALID_PARAMETER, "offset " + request.queueOffset() + " is negative");
         } else if (exists(request.topic(), request.queueId(), exchange) && !isForTheLeader(exchange)) {
             var queue = new QueueKey(request.topic(), request.queueId());
             if (isStale(request, queue, exchange)) return;
@@ -204,7 +205,7 @@ public final class OffsetHandler implements Feature {
                     ? offsets.commitIfFurther(request.group(), queue, request.queueOffset())
                     : offsets.commit(request.group(), queue, request.queueOffset());
             fault.ifPresentOrElse(
-                    why -> exchange.refuse(ResponseCode.SYSTEM_BUSY, why), () -> exchange.answer(Response.ok()));
+                    why -> exchange.reject(ResponseCode.SYSTEM_BUSY, why), () -> exchange.answer(Response.ok()));
         }
     }
 
@@ -213,7 +214,7 @@ public final class OffsetHandler implements Feature {
         if (!parts.stale.areSought(request.group())) return false;
         var reader = new StaleOffsets.Reader(exchange.connection().remote(), request.group(), queue);
         if (parts.stale.correction(reader, request.queueOffset()).isEmpty()) return false;
-        exchange.refuse(
+        exchange.reject(
                 ResponseCode.SYSTEM_ERROR,
                 "offset " + request.queueOffset()
                         + " may count messages that a forced recovery has lost: consume up to it, or reset the group's offsets");
@@ -247,13 +248,13 @@ public final class OffsetHandler implements Feature {
     private void reset(CatalogRequest.ResetOffset request, Exchange exchange) {
         var topic = parts.topics.find(request.topic());
         if (!groups.exists(request.group())) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else if (topic == null) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + request.topic());
+            exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + request.topic());
         } else if (request.queueId().isPresent()
                 && !hasQueue(topic, request.queueId().getAsInt())) {
-            refuseQueue(request.topic(), request.queueId().getAsInt(), topic, exchange);
+            rejectQueue(request.topic(), request.queueId().getAsInt(), topic, exchange);
         } else {
             read(exchange, new QueueKey(request.topic(), request.queueId().orElse(0)), () -> {
                 var targets = targets(request, topic);
@@ -261,7 +262,7 @@ public final class OffsetHandler implements Feature {
                         request.group(),
                         targets.stream().map(GroupOffset::queue).toList());
                 if (fault.isPresent()) {
-                    exchange.refuse(ResponseCode.SYSTEM_BUSY, fault.get());
+                    exchange.reject(ResponseCode.SYSTEM_BUSY, fault.get());
                     return;
                 }
                 LOG.info("node={} offsets reset: {}", node, targets);
@@ -303,7 +304,7 @@ public final class OffsetHandler implements Feature {
         boolean isForAnother =
                 replication.leadership() instanceof Leadership.Following && !offsets.answersWithoutLeader();
         if (isForAnother)
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
                     "consumer offsets are kept by the leader, and this node is not the leader");
         return isForAnother;
@@ -314,7 +315,7 @@ public final class OffsetHandler implements Feature {
     private boolean knowsEnds(Exchange exchange) {
         boolean leads = replication.leadership() instanceof Leadership.Leading;
         if (leads && parts.leadership.isTermSafe()) return true;
-        exchange.refuse(
+        exchange.reject(
                 ResponseCode.SYSTEM_ERROR,
                 leads
                         ? "the queues' end offsets are not known yet: the leader's term has just begun; try again"
@@ -332,8 +333,8 @@ public final class OffsetHandler implements Feature {
     /// True if the queue may be asked about; else the exchange is answered.
     private boolean exists(String name, int queueId, Exchange exchange) {
         var topic = parts.topics.find(name);
-        if (topic == null) exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + name);
-        else if (!hasQueue(topic, queueId)) refuseQueue(name, queueId, topic, exchange);
+        if (topic == null) exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + name);
+        else if (!hasQueue(topic, queueId)) rejectQueue(name, queueId, topic, exchange);
         else return true;
         return false;
     }
@@ -342,8 +343,8 @@ public final class OffsetHandler implements Feature {
         return topic != null && queueId >= 0 && queueId < Math.max(topic.readQueues(), topic.writeQueues());
     }
 
-    private static void refuseQueue(String name, int queueId, TopicConfig topic, Exchange exchange) {
-        exchange.refuse(
+    private static void rejectQueue(String name, int queueId, TopicConfig topic, Exchange exchange) {
+        exchange.reject(
                 ResponseCode.INVALID_PARAMETER,
                 "queue " + queueId + " of topic " + name + " does not exist: it has " + topic.readQueues());
     }
@@ -357,7 +358,7 @@ public final class OffsetHandler implements Feature {
             reading.run();
         } catch (IOException e) {
             LOG.error("node={} queue={} cannot be read: {}", node, queue, e.getMessage());
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "queue " + queue + " cannot be read: " + e.getMessage());
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "queue " + queue + " cannot be read: " + e.getMessage());
         }
     }
 

@@ -2,7 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.feature.Feature;
-import io.trijet.broker.transaction.ProducerQuestions;
+import io.trijet.broker.transaction.ProducerCheckRelay;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
@@ -10,7 +10,7 @@ import io.trijet.protocol.Push;
 import io.trijet.protocol.message.MalformedMessageException;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
-import io.trijet.protocol.message.Placement;
+import io.trijet.protocol.message.MessagePlacement;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.BrokerMetric;
@@ -38,14 +38,14 @@ public final class ProducerChecks implements Feature {
     private final ClientRegistry registry;
     private final RemoteClients far;
     private final ClientPushes pushes;
-    private final ProducerQuestions questions;
+    private final ProducerCheckRelay queries;
     private final ShardContext context;
     private final Network network;
     private int turn;
 
     public ProducerChecks(
             ShardContext context,
-            ProducerQuestions questions,
+            ProducerCheckRelay queries,
             ClientRegistry registry,
             RemoteClients far,
             ClientPushes pushes) {
@@ -53,13 +53,13 @@ public final class ProducerChecks implements Feature {
         this.registry = registry;
         this.far = far;
         this.pushes = pushes;
-        this.questions = questions;
+        this.queries = queries;
         network = context.environment().network();
     }
 
     @Override
     public void start() {
-        questions.listen(this::ask);
+        queries.listen(this::ask);
         network.onReceive(CHANNEL, context.lane(), this::received);
     }
 
@@ -67,11 +67,11 @@ public final class ProducerChecks implements Feature {
     public void everySecond() {
         var groups = new HashSet<>(registry.producerGroups());
         groups.addAll(far.producerGroups());
-        questions.connected(groups);
+        queries.connected(groups);
     }
 
     private void ask(StoredMessage half) {
-        var group = ProducerQuestions.groupOf(half);
+        var group = ProducerCheckRelay.groupOf(half);
         var ofSender =
                 sender(half).map(id -> far.nodesOfProducers(group, id::equals)).orElse(List.of());
         if ((ofSender.isEmpty() || !senderHere(half).isEmpty()) && askHere(half)) return;
@@ -94,7 +94,7 @@ public final class ProducerChecks implements Feature {
     private List<Connection> senderHere(StoredMessage half) {
         var sender = sender(half);
         if (sender.isEmpty()) return List.of();
-        return registry.producersOf(ProducerQuestions.groupOf(half)).stream()
+        return registry.producersOf(ProducerCheckRelay.groupOf(half)).stream()
                 .filter(each -> Optional.ofNullable(registry.client(each))
                         .map(Client::id)
                         .equals(sender))
@@ -104,14 +104,14 @@ public final class ProducerChecks implements Feature {
     /// False if no producer of the group is connected here.
     private boolean askHere(StoredMessage half) {
         var producers = senderHere(half);
-        if (producers.isEmpty()) producers = registry.producersOf(ProducerQuestions.groupOf(half));
+        if (producers.isEmpty()) producers = registry.producersOf(ProducerCheckRelay.groupOf(half));
         if (producers.isEmpty()) return false;
         var real = HalfMessages.real(half);
         var bytes = bytesOf(half, real);
         var brokerName = context.config().shards().get(MessageWriter.shardNumber(half.physicalOffset()));
         var producer = producers.get(nextTurn(producers.size()));
         if (producer instanceof SessionConnection session) session.check(brokerName, MessageCodec.decode(bytes, 0));
-        else pushes.tell(producer, Push.checkTransaction(brokerName, half, real.topic(), bytes));
+        else pushes.report(producer, Push.checkTransaction(brokerName, half, real.topic(), bytes));
         return true;
     }
 
@@ -122,8 +122,8 @@ public final class ProducerChecks implements Feature {
 
     private static MemorySegment bytesOf(StoredMessage half, MessageDraft draft) {
         var bytes = MemorySegment.ofArray(new byte[MessageCodec.size(draft, half.storeHost())]);
-        var placement =
-                new Placement(half.queueOffset(), half.physicalOffset(), half.storeTimestamp(), half.storeHost());
+        var placement = new MessagePlacement(
+                half.queueOffset(), half.physicalOffset(), half.storeTimestamp(), half.storeHost());
         MessageCodec.encode(bytes, 0, draft, placement);
         return bytes;
     }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /// lane.
 final class ProgressCollector {
     /// An answer with more queues would not fit a frame.
-    static final int MOST_QUEUES = 50_000;
+    static final int MAX_QUEUES = 50_000;
 
     private final ProgressReader reader;
     private final Executor later;
@@ -46,15 +46,16 @@ final class ProgressCollector {
         try {
             add(group);
         } catch (IOException e) {
-            whenDone.accept(Response.refuse(
+            whenDone.accept(Response.reject(
                     ResponseCode.SYSTEM_ERROR, "progress of group " + group + " cannot be read: " + e.getMessage()));
             return;
         }
-        if (queues <= MOST_QUEUES) later.execute(() -> gather(brokerAddress, whenDone));
+        if (queues <= MAX_QUEUES) later.execute(() -> gather(brokerAddress, whenDone));
         else
-            whenDone.accept(Response.refuse(
+            whenDone.accept(Response.reject(
                     ResponseCode.SYSTEM_ERROR,
-                    "the groups consume more than " + MOST_QUEUES + " queues of this broker name: query one group at a time"));
+                    "the groups consume more than " + MAX_QUEUES
+                            + " queues of this broker name: query one group at a time"));
     }
 
     private void add(String group) throws IOException {

@@ -27,7 +27,7 @@ final class ProgressForwarder {
     static final String IF_FURTHER = "trijetIfFurther";
 
     private static final long AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int MOST_AT_ONCE = 32;
+    private static final int MAX_AT_ONCE = 32;
 
     /// A queue as a consumer group sees it.
     record OffsetKey(String group, QueueKey queue) {
@@ -87,7 +87,7 @@ final class ProgressForwarder {
     }
 
     private void askNext() {
-        while (asked.size() < MOST_AT_ONCE && !waiting.isEmpty()) {
+        while (asked.size() < MAX_AT_ONCE && !waiting.isEmpty()) {
             var next = waiting.pollFirstEntry();
             asked.put(next.getKey(), next.getValue());
             query(next.getKey(), next.getValue());
@@ -100,7 +100,7 @@ final class ProgressForwarder {
             boolean isKnown = answer.code() == ResponseCode.SUCCESS;
             if (isKnown && isFurther(answer, offset)) done(key);
             else if (isKnown || answer.code() == ResponseCode.QUERY_NOT_FOUND) commit(key, offset);
-            else refused(key, answer.code());
+            else rejected(key, answer.code());
         });
     }
 
@@ -114,7 +114,7 @@ final class ProgressForwarder {
                 key.fields().add("commitOffset", offset).add(IF_FURTHER, true).build();
         ask(RequestCode.UPDATE_CONSUMER_OFFSET, key, fields, answer -> {
             if (answer.code() == ResponseCode.SUCCESS) done(key);
-            else refused(key, answer.code());
+            else rejected(key, answer.code());
         });
     }
 
@@ -127,7 +127,7 @@ final class ProgressForwarder {
         router.ask(context.number(), code, fields, context.config().own().broker(), context.lane(), heard);
     }
 
-    private void refused(OffsetKey key, int code) {
+    private void rejected(OffsetKey key, int code) {
         switch (code) {
             case ResponseCode.TOPIC_NOT_EXIST,
                     ResponseCode.INVALID_PARAMETER,

@@ -47,7 +47,7 @@ public final class QueueLocks implements Feature {
     static final long PATIENCE_NANOS = 700_000_000L;
 
     /// Queues that one request may name.
-    static final int MOST_AT_ONCE = 1024;
+    static final int MAX_AT_ONCE = 1024;
 
     /// Parts of the shard that locks depend on and are stored with.
     public record Parts(
@@ -103,12 +103,12 @@ public final class QueueLocks implements Feature {
         var asked = request.queues();
         var fault = fault(asked);
         if (fault.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
             return;
         }
         if (!leadership.isHere()) {
             // Only the leader knows when an owner last asked.
-            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
+            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
             return;
         }
         parts.replication.confirmLead(
@@ -117,8 +117,9 @@ public final class QueueLocks implements Feature {
     }
 
     private static Optional<String> fault(QueueLockRequest asked) {
-        if (asked.queues().size() > MOST_AT_ONCE)
-            return Optional.of(asked.queues().size() + " queues in one request; at most " + MOST_AT_ONCE + " can be locked at once: request the others separately");
+        if (asked.queues().size() > MAX_AT_ONCE)
+            return Optional.of(asked.queues().size() + " queues in one request; at most " + MAX_AT_ONCE
+                    + " can be locked at once: request the others separately");
         return NameRules.clientIdFault(asked.clientId());
     }
 
@@ -129,7 +130,7 @@ public final class QueueLocks implements Feature {
             return;
         }
         if (parts.catalog.get().group(asked.group()) == null) {
-            exchange.refuse(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + asked.group());
+            exchange.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + asked.group());
             return;
         }
         var held = new ArrayList<MessageQueue>();
@@ -148,8 +149,9 @@ public final class QueueLocks implements Feature {
         if (!taken.isEmpty()) take(asked, held, taken, exchange);
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));
         else
-            exchange.refuse(
-                    ResponseCode.SYSTEM_BUSY, "the maximum of " + maxLocks() + " locked queues is reached: max-queue-locks");
+            exchange.reject(
+                    ResponseCode.SYSTEM_BUSY,
+                    "the maximum of " + maxLocks() + " locked queues is reached: max-queue-locks");
     }
 
     /// Only a queue that nobody owned needs room.
@@ -209,7 +211,7 @@ public final class QueueLocks implements Feature {
         var asked = request.queues();
         var fault = fault(asked);
         if (fault.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
             return;
         }
         var owned = asked.queues().stream()
@@ -218,10 +220,10 @@ public final class QueueLocks implements Feature {
                 .map(QueueLocks::key)
                 .filter(queue -> asked.clientId().equals(owner(new LockKey(asked.group(), queue))))
                 .toList();
-        boolean refused = !owned.isEmpty()
+        boolean rejected = !owned.isEmpty()
                 && !machine.propose(new StateChange.QueuesUnlocked(asked.group(), owned), AppendListener.NOBODY);
-        if (refused) {
-            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
+        if (rejected) {
+            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
             return;
         }
         for (var queue : owned) {

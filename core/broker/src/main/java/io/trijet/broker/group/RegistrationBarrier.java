@@ -5,7 +5,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import java.time.Duration;
 
 /// Delays responses until the clients registered on other nodes are known, because consumers missing from a member list
@@ -19,10 +19,10 @@ public final class RegistrationBarrier {
 
     private final ShardContext context;
     private final SharedMemberships memberships;
-    private final PendingRoom parked;
+    private final PendingRequestLimit parked;
     private final long patienceNanos;
 
-    public RegistrationBarrier(ShardContext context, SharedMemberships memberships, PendingRoom parked) {
+    public RegistrationBarrier(ShardContext context, SharedMemberships memberships, PendingRequestLimit parked) {
         this.context = context;
         this.memberships = memberships;
         this.parked = parked;

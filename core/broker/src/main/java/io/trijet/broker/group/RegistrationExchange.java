@@ -147,7 +147,7 @@ public final class RegistrationExchange implements Feature {
     // ---- sending
 
     private void changed(Connection connection, @Nullable Client client) {
-        if (changes.isEmpty()) context.lane().defer(this::tellChanges);
+        if (changes.isEmpty()) context.lane().defer(this::reportChanges);
         var name = nameOf(connection);
         if (client == null) names.remove(connection);
         changes.put(name, Optional.ofNullable(client));
@@ -157,7 +157,7 @@ public final class RegistrationExchange implements Feature {
         return names.computeIfAbsent(connection, _ -> connection.remote() + "/" + named++);
     }
 
-    private void tellChanges() {
+    private void reportChanges() {
         var entries = new ArrayList<RegistrationMessage.Entry>();
         changes.forEach((connection, client) -> entries.add(new RegistrationMessage.Entry(connection, client)));
         changes.clear();
@@ -168,7 +168,7 @@ public final class RegistrationExchange implements Feature {
         }
     }
 
-    private void tellAll(NodeId to) {
+    private void broadcast(NodeId to) {
         var entries = new ArrayList<RegistrationMessage.Entry>();
         for (var connection : registry.connections()) {
             entries.add(new RegistrationMessage.Entry(
@@ -212,9 +212,9 @@ public final class RegistrationExchange implements Feature {
 
     // ---- receiving
 
-    private void hear(NodeId from, Peer peer, RegistrationMessage news) {
+    private void receive(NodeId from, Peer peer, RegistrationMessage news) {
         switch (news.kind()) {
-            case ASK -> tellAll(from);
+            case ASK -> broadcast(from);
             case HEAD -> {
                 boolean isKnown = peer.isWhole && peer.boot == news.boot() && peer.sequence == news.sequence();
                 if (!isKnown) ask(from, peer);
@@ -271,7 +271,7 @@ public final class RegistrationExchange implements Feature {
             var news = RegistrationMessage.decode(message);
             var peer = peers.get(from);
             if (news.isEmpty() || peer == null) context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
-            else hear(from, peer, news.get());
+            else receive(from, peer, news.get());
         }
 
         @Override

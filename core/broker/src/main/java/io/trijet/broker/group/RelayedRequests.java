@@ -66,7 +66,7 @@ public final class RelayedRequests implements Feature {
 
     private void runningInfo(AdminRequest.ConsumerRunningInfo request, Exchange exchange) {
         var consumer = consumer(request.group(), request.clientId());
-        if (consumer == null) refuseAbsent(request.group(), request.clientId(), exchange);
+        if (consumer == null) rejectAbsent(request.group(), request.clientId(), exchange);
         else
             relay(
                     consumer,
@@ -76,8 +76,8 @@ public final class RelayedRequests implements Feature {
 
     private void consumeDirectly(AdminRequest.ConsumeDirectly request, Exchange exchange) {
         var clientId = request.clientId().orElse("");
-        if (consumer(request.group(), clientId) == null) refuseAbsent(request.group(), clientId, exchange);
-        else if (request.physicalOffset() < 0) refuseMessage(request, exchange);
+        if (consumer(request.group(), clientId) == null) rejectAbsent(request.group(), clientId, exchange);
+        else if (request.physicalOffset() < 0) rejectMessage(request, exchange);
         else
             router.find(
                     request, exchange.request(), context.lane(), found -> consumeDirectly(request, found, exchange));
@@ -87,10 +87,10 @@ public final class RelayedRequests implements Feature {
     private void consumeDirectly(AdminRequest.ConsumeDirectly request, Found found, Exchange exchange) {
         var clientId = request.clientId().orElse("");
         var consumer = consumer(request.group(), clientId);
-        if (consumer == null) refuseAbsent(request.group(), clientId, exchange);
+        if (consumer == null) rejectAbsent(request.group(), clientId, exchange);
         else
             switch (found) {
-                case Found.Refused(var answer) -> exchange.answer(answer);
+                case Found.Rejected(var answer) -> exchange.answer(answer);
                 case Found.Message(var bytes) -> relay(consumer, consume(exchange.request(), bytes), exchange);
             }
     }
@@ -104,8 +104,8 @@ public final class RelayedRequests implements Feature {
         return Push.relay(request.command(), fields.build(), message);
     }
 
-    private static void refuseMessage(AdminRequest.ConsumeDirectly request, Exchange exchange) {
-        exchange.refuse(
+    private static void rejectMessage(AdminRequest.ConsumeDirectly request, Exchange exchange) {
+        exchange.reject(
                 ResponseCode.SYSTEM_ERROR,
                 "message not found: " + request.messageId().orElse(""));
     }
@@ -113,9 +113,9 @@ public final class RelayedRequests implements Feature {
     private void relay(Connection consumer, Push push, Exchange exchange) {
         boolean asked = pushes.ask(consumer, push, TOOL_NANOS, answer -> {
             if (answer.isPresent()) exchange.answer(answer.get());
-            else exchange.refuse(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
+            else exchange.reject(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
         });
-        if (!asked) refuseBusy(exchange);
+        if (!asked) rejectBusy(exchange);
     }
 
     /// Asks every consumer of the group; those that do not answer in time are left out.
@@ -125,7 +125,7 @@ public final class RelayedRequests implements Feature {
                         || isCalled(connection, request.clientAddress().get()))
                 .toList();
         if (consumers.isEmpty()) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.CONSUMER_NOT_ONLINE, "no consumer of group " + request.group() + " is connected");
             return;
         }
@@ -180,15 +180,15 @@ public final class RelayedRequests implements Feature {
         var clientId = message.properties().get(PropertyNames.REPLY_TO_CLIENT).orElse("");
         var requester = registry.connectionOf(clientId);
         if (requester == null) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the requesting client '" + clientId + "' is not connected");
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "the requesting client '" + clientId + "' is not connected");
             return;
         }
         var push = Push.reply(message, WireHost.of(exchange.connection().remote()), storeHost, clock.wallMillis());
         boolean asked = pushes.ask(requester, push, CLIENT_NANOS, answer -> {
             if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) exchange.answer(replied(message));
-            else exchange.refuse(ResponseCode.SYSTEM_ERROR, "the client '" + clientId + "' did not accept the reply");
+            else exchange.reject(ResponseCode.SYSTEM_ERROR, "the client '" + clientId + "' did not accept the reply");
         });
-        if (!asked) refuseBusy(exchange);
+        if (!asked) rejectBusy(exchange);
     }
 
     private static Response replied(Request.Send message) {
@@ -207,15 +207,15 @@ public final class RelayedRequests implements Feature {
         return null;
     }
 
-    private static void refuseAbsent(String group, String clientId, Exchange exchange) {
-        exchange.refuse(
+    private static void rejectAbsent(String group, String clientId, Exchange exchange) {
+        exchange.reject(
                 ResponseCode.SYSTEM_ERROR,
                 "the consumer '" + clientId + "' of group " + group
                         + " is not connected here, or is a version 5 client, to which this request is not relayed");
     }
 
-    private static void refuseBusy(Exchange exchange) {
-        exchange.refuse(
+    private static void rejectBusy(Exchange exchange) {
+        exchange.reject(
                 ResponseCode.SYSTEM_BUSY,
                 ClientPushes.MAX_WAITING + " requests to clients are waiting for responses; try again");
     }

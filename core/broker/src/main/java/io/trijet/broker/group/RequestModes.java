@@ -35,10 +35,10 @@ public final class RequestModes {
 
     void set(RequestModeSetting setting, Exchange exchange) {
         var key = key(setting.group(), setting.topic());
-        var tooEarly = level.refusal(FeatureLevel.POP, "POP consumers");
+        var tooEarly = level.rejection(FeatureLevel.POP, "POP consumers");
         if (setting.mode() == RequestMode.PULL)
             changes.make(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());
-        else if (tooEarly.isPresent()) exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+        else if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
         else
             changes.make(
                     new StateChange.KeyValuePut(NAMESPACE, key, setting.mode().name()), exchange, Response.ok());

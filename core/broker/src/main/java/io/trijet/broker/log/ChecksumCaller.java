@@ -9,10 +9,10 @@ public interface ChecksumCaller {
     void done(LogChecksum checksum);
 
     /// Nothing is computed for this caller; `why` is for people.
-    void refused(String why);
+    void rejected(String why);
 
     /// A step of the run threw, which is counted and logged.
     default void failed() {
-        refused("internal error; see the node's log");
+        rejected("internal error; see the node's log");
     }
 }

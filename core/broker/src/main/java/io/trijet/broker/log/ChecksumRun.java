@@ -74,10 +74,10 @@ final class ChecksumRun {
     }
 
     private void end() {
-        var told = List.copyOf(callers);
+        var reported = List.copyOf(callers);
         callers.clear();
         var result = new LogChecksum(from, Math.min(next, to), (int) crc.getValue());
-        for (var caller : told) caller.done(result);
+        for (var caller : reported) caller.done(result);
     }
 
     @Override

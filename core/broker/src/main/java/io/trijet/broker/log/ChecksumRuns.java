@@ -27,7 +27,7 @@ public final class ChecksumRuns {
         var running = latest;
         if (running != null && running.join(first, end, caller)) return;
         if (running != null && running.isUnderWay()) {
-            caller.refused("a checksum of " + running + ", is being computed");
+            caller.rejected("a checksum of " + running + ", is being computed");
             return;
         }
         var run = new ChecksumRun(log, lane, first, end);

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 /// Reads queue pages for operators connected to nodes that have no replica of the shard. Owned by the shard's lane.
 public final class QueuePageHandler implements Feature {
     /// In one answer.
-    private static final int MOST = 100;
+    private static final int MAX = 100;
 
     private static final String NEXT = "next";
     private static final String IS_AT_END = "isAtEnd";
@@ -46,11 +46,11 @@ public final class QueuePageHandler implements Feature {
                 new QueueKey(request.topic(), request.queueId()),
                 request.isTime() ? new Start.Time(request.start()) : new Start.Offset(request.start()),
                 request.isBackwards(),
-                Math.clamp(request.maxMessages(), 1, MOST));
+                Math.clamp(request.maxMessages(), 1, MAX));
     }
 
     /// The fields of the question for such a page.
-    public static Fields question(Wanted wanted) {
+    public static Fields request(Wanted wanted) {
         var fields = Fields.builder()
                 .add("topic", wanted.queue().topic())
                 .add("queueId", wanted.queue().queueId())

@@ -20,7 +20,7 @@ final class BalanceRule {
     /// Disks whose used shares differ by no more are even.
     private static final double EVEN = 0.10;
 
-    private static final double LEAST_GAIN = 0.02;
+    private static final double MIN_GAIN = 0.02;
 
     private final NodeList list;
     private final DiskUsage usage;
@@ -34,7 +34,7 @@ final class BalanceRule {
         this.list = list;
         this.usage = usage;
         var voters = list.with(NodeList.Role.VOTER);
-        if (list.placement().copies() > 0 && usage.reports().keySet().containsAll(voters))
+        if (list.placement().replicationFactor() > 0 && usage.reports().keySet().containsAll(voters))
             for (var node : voters) shares.put(node, usage.share(list, node));
     }
 
@@ -49,7 +49,7 @@ final class BalanceRule {
         for (var from : shares.keySet())
             for (var to : shares.keySet()) if (share(from) - share(to) > EVEN) steps.addAll(steps(from, to));
         return steps.stream()
-                .filter(step -> step.before() - step.after() >= LEAST_GAIN)
+                .filter(step -> step.before() - step.after() >= MIN_GAIN)
                 .sorted(Comparator.comparingDouble(Step::before).reversed().thenComparingDouble(Step::after))
                 .flatMap(step -> list.exchanged(step.from(), step.to(), step.shards()).stream())
                 .filter(next -> usage.objection(list, next).isEmpty())

@@ -34,7 +34,7 @@ public final class ClusterJoining {
     private final Lane lane;
     private final List<NodeId> members;
     private final Optional<Address> own;
-    private int questions;
+    private int requests;
     private int unanswered;
     private boolean isOver;
     private volatile String waitsFor = "";
@@ -70,7 +70,7 @@ public final class ClusterJoining {
         if (isOver) return;
         if (own.isPresent() && unanswered++ == PATIENCE * members.size())
             say("none of " + members + " responds. Start them with the same cluster-id and secret-file");
-        var asked = members.get(questions++ % members.size());
+        var asked = members.get(requests++ % members.size());
         try {
             var disk = DiskReport.of(
                     environment.disk().totalBytes(), environment.disk().usableBytes(), List.of());

@@ -43,27 +43,27 @@ public final class ClusterMembers implements Feature {
                 AdminRequest.ChangeNodes.class,
                 (request, exchange) -> log(
                         request.list(),
-                        refusal -> refusal.ifPresentOrElse(
-                                why -> exchange.refuse(ResponseCode.SYSTEM_ERROR, why),
+                        rejection -> rejection.ifPresentOrElse(
+                                why -> exchange.reject(ResponseCode.SYSTEM_ERROR, why),
                                 () -> exchange.answer(Response.ok()))));
     }
 
-    /// `refusal` is called on the lane with the reason for a rejection, or with empty once `next` is safe. A node
+    /// `rejection` is called on the lane with the reason for a rejection, or with empty once `next` is safe. A node
     /// that is not the leader forwards the request.
-    public void change(NodeList next, Consumer<Optional<String>> refusal) {
+    public void change(NodeList next, Consumer<Optional<String>> rejection) {
         boolean isElsewhere =
                 !parts.leadership().isHere() && parts.leadership().leader().isPresent();
         if (!isElsewhere) {
-            log(next.toString(), refusal);
+            log(next.toString(), rejection);
             return;
         }
         // The leader may not have received a new node's disk report.
         var lack = disks.usage().objection(context.config().nodes().list(), next);
-        if (lack.isPresent()) refusal.accept(lack);
-        else passOn(next, refusal);
+        if (lack.isPresent()) rejection.accept(lack);
+        else passOn(next, rejection);
     }
 
-    private void passOn(NodeList next, Consumer<Optional<String>> refusal) {
+    private void passOn(NodeList next, Consumer<Optional<String>> rejection) {
         parts.router()
                 .ask(
                         context.number(),
@@ -71,41 +71,43 @@ public final class ClusterMembers implements Feature {
                         Fields.builder().add("list", next.toString()).build(),
                         context.config().own().broker(),
                         context.lane(),
-                        answer -> refusal.accept(told(answer)));
+                        answer -> rejection.accept(reported(answer)));
     }
 
-    private static Optional<String> told(Optional<Frame> answer) {
+    private static Optional<String> reported(Optional<Frame> answer) {
         if (answer.isEmpty())
-            return Optional.of("the leader of the first broker name did not respond in time:" + " check whether the nodes are changing, and try again if not");
+            return Optional.of("the leader of the first broker name did not respond in time:"
+                    + " check whether the nodes are changing, and try again if not");
         boolean isDone = answer.get().code() == ResponseCode.SUCCESS;
         return isDone
                 ? Optional.empty()
                 : Optional.of(String.valueOf(answer.get().remark()));
     }
 
-    private void log(String text, Consumer<Optional<String>> refusal) {
+    private void log(String text, Consumer<Optional<String>> rejection) {
         NodeList next;
         try {
             next = NodeList.parse(text);
         } catch (IllegalArgumentException e) {
-            refusal.accept(Optional.of("invalid node list: " + e.getMessage()));
+            rejection.accept(Optional.of("invalid node list: " + e.getMessage()));
             return;
         }
         var why = context.config().electsLeaders() ? notLeading().or(() -> objection(next)) : objection(next);
         if (why.isPresent()) {
-            refusal.accept(why);
+            rejection.accept(why);
             return;
         }
         boolean isProposed = parts.machine()
                 .propose(
                         new NodesListed(context.config().clusterId(), next),
                         parts.appender()
-                                .untilServed(appended -> refusal.accept(
-                                        appended == AppendOutcome.SAFE
-                                                ? Optional.empty()
-                                                : Optional.of(
-                                                        "the other nodes did not confirm the change in time: try again"))));
-        if (!isProposed) refusal.accept(Optional.of("the leader is transferring leadership: try again"));
+                                .untilServed(
+                                        appended -> rejection.accept(
+                                                appended == AppendOutcome.SAFE
+                                                        ? Optional.empty()
+                                                        : Optional.of(
+                                                                "the other nodes did not confirm the change in time: try again"))));
+        if (!isProposed) rejection.accept(Optional.of("the leader is transferring leadership: try again"));
     }
 
     /// The data directories that may vote in the first shard now, by the numbers of their nodes.
@@ -124,21 +126,22 @@ public final class ClusterMembers implements Feature {
     private Optional<String> notLeading() {
         return parts.leadership().isHere()
                 ? Optional.empty()
-                : Optional.of(parts.leadership().refusal());
+                : Optional.of(parts.leadership().rejection());
     }
 
     /// Why the cluster could not, or should not, come to these nodes, as far as this node knows. Changes nothing.
     public Optional<String> objection(NodeList next) {
         var config = context.config();
         if (!config.electsLeaders())
-            return Optional.of("the nodes are fixed in mode " + config.mode() + ": they can be changed only in mode raft");
-        var tooEarly = parts.level().refusal(FeatureLevel.VOTERS, "membership changes");
+            return Optional.of(
+                    "the nodes are fixed in mode " + config.mode() + ": they can be changed only in mode raft");
+        var tooEarly = parts.level().rejection(FeatureLevel.VOTERS, "membership changes");
         if (tooEarly.isPresent()) return tooEarly;
         var configured = config.members().stream().map(NodeConfig.Member::node).toList();
         var before = parts.machine().state().nodes(config.clusterId());
         return NodeListRule.objection(before, configured, next)
                 .or(() -> NodeListRule.newShards(before, next, config.shards()))
-                .or(() -> NodeListRule.copies(next, config.added().count(next)))
+                .or(() -> NodeListRule.replicationFactor(next, config.added().count(next)))
                 .or(() -> NodeListRule.stillVoting(
                         next, context.name(), parts.replication().view().voters()))
                 .or(() -> disks.usage().objection(before, next));

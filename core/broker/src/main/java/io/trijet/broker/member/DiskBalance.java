@@ -43,7 +43,7 @@ public final class DiskBalance implements Feature {
     public void everySecond() {
         var list = context.config().nodes().list();
         long now = context.clock().nanos();
-        boolean mayMove = list.placement().copies() > 0 && leads.getAsBoolean() && isFulfilled.test(list);
+        boolean mayMove = list.placement().replicationFactor() > 0 && leads.getAsBoolean() && isFulfilled.test(list);
         if (!mayMove || !new BalanceRule(list, disks.usage()).isUneven()) unevenSinceNanos = now;
         if (now - unevenSinceNanos < context.config().limits().get(Limit.BALANCE_AFTER)) return;
         unevenSinceNanos = now;
@@ -52,6 +52,6 @@ public final class DiskBalance implements Feature {
 
     private void change(NodeList next) {
         LOG.info("nodes=\"{}\" because their disk usage is uneven", next);
-        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no replica can move why=\"{}\"", why)));
+        members.change(next, rejection -> rejection.ifPresent(why -> LOG.warn("no replica can move why=\"{}\"", why)));
     }
 }

@@ -41,7 +41,7 @@ public final class DiskExchange implements Feature {
         long total = housekeeping.diskBytes();
         if (total <= 0) return;
         var own = DiskReport.of(total, housekeeping.diskFreeBytes(), reports.ownBytes());
-        reports.tell(config.self(), own);
+        reports.report(config.self(), own);
         if (config.nodes().list().isAsFormed()) return;
         var bytes = own.encode();
         for (var member : config.members())
@@ -51,7 +51,7 @@ public final class DiskExchange implements Feature {
     private void received(NodeId from, MemorySegment message) {
         DiskReport.decode(message)
                 .ifPresentOrElse(
-                        report -> reports.tell(from, report),
+                        report -> reports.report(from, report),
                         () -> context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1));
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// ```
 record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
     /// Sums of all values of a cluster stay within a `long`.
-    private static final long MOST_BYTES = 1L << 56;
+    private static final long MAX_BYTES = 1L << 56;
 
     private static final int FIXED = 2;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -28,16 +28,16 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
 
     /// From what the file system says. Some network file systems claim exbibytes, others nothing.
     static DiskReport of(long totalBytes, long usableBytes, List<Long> shardBytes) {
-        long total = totalBytes <= 0 ? MOST_BYTES : Math.min(totalBytes, MOST_BYTES);
+        long total = totalBytes <= 0 ? MAX_BYTES : Math.min(totalBytes, MAX_BYTES);
         return new DiskReport(total, Math.clamp(totalBytes - usableBytes, 0, total), shardBytes);
     }
 
     boolean isPossible() {
         return totalBytes > 0
-                && totalBytes <= MOST_BYTES
+                && totalBytes <= MAX_BYTES
                 && usedBytes >= 0
                 && usedBytes <= totalBytes
-                && shardBytes.stream().allMatch(bytes -> bytes >= 0 && bytes <= MOST_BYTES);
+                && shardBytes.stream().allMatch(bytes -> bytes >= 0 && bytes <= MAX_BYTES);
     }
 
     /// 0 for a shard that the node does not have yet.

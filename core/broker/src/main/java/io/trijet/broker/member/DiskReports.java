@@ -22,9 +22,9 @@ public final class DiskReports {
     private final NodeConfig config;
     private final Clock clock;
     private final AtomicLongArray ownBytes;
-    private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
+    private final Map<NodeId, Received> heard = new ConcurrentHashMap<>();
 
-    private record Heard(DiskReport report, long atNanos) {}
+    private record Received(DiskReport report, long atNanos) {}
 
     public DiskReports(NodeConfig config, Clock clock) {
         this.config = config;
@@ -43,10 +43,10 @@ public final class DiskReports {
                 .toList();
     }
 
-    void tell(NodeId node, DiskReport report) {
+    void report(NodeId node, DiskReport report) {
         long now = clock.nanos();
         // Nodes that are no members come and go.
-        if (heard.put(node, new Heard(report, now)) == null)
+        if (heard.put(node, new Received(report, now)) == null)
             heard.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
     }
 

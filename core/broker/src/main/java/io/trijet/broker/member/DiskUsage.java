@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 
 /// The nodes' disk usage, both current and as projected for a node list. Pure.
 ///
-/// No replica may fill a disk beyond `mostPercent`, where retention starts to delete messages early. A node without a
+/// No replica may fill a disk beyond `maxPercent`, where retention starts to delete messages early. A node without a
 /// report passes every check.
-record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
+record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
     /// Replicas differ by a little at any time. What a node lacks counts from this share of its disk on.
     private static final double NEGLIGIBLE = 0.01;
 
@@ -71,9 +71,11 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
         var report = reports.get(node);
         if (report == null) return Optional.empty();
         long coming = comingBytes(list, node, report);
-        long room = Math.max(0, report.totalBytes() / 100 * mostPercent - report.usedBytes());
+        long room = Math.max(0, report.totalBytes() / 100 * maxPercent - report.usedBytes());
         if (coming <= room || coming < NEGLIGIBLE * report.totalBytes()) return Optional.empty();
-        return Optional.of(node + " must copy " + text(coming) + " but has space for only " + text(room) + " before its disk is " + mostPercent + " % full: give it a larger disk, add nodes first, or lower retention");
+        return Optional.of(
+                node + " must copy " + text(coming) + " but has space for only " + text(room) + " before its disk is "
+                        + maxPercent + " % full: give it a larger disk, add nodes first, or lower retention");
     }
 
     private static String text(long bytes) {

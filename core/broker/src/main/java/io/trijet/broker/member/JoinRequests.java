@@ -35,7 +35,7 @@ public final class JoinRequests {
     /// The name becomes part of the node list, whose text uses spaces and commas as separators.
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,127}");
 
-    private static final int MOST_ASKING = NodeConfig.MAX_MEMBERS;
+    private static final int MAX_ASKING = NodeConfig.MAX_MEMBERS;
 
     private final Cluster cluster;
     private final NodeConfig config;
@@ -44,9 +44,9 @@ public final class JoinRequests {
     private final Lane lane;
     private final Environment environment;
     private final Map<NodeId, Request> asking = new TreeMap<>();
-    private SortedMap<NodeId, String> refusals = new TreeMap<>();
+    private SortedMap<NodeId, String> rejections = new TreeMap<>();
     /// What the cluster said to the last list; empty if it took it.
-    private String refused = "";
+    private String rejected = "";
     private boolean isChanging;
 
     private record Request(Address address, long atNanos) {}
@@ -56,9 +56,9 @@ public final class JoinRequests {
         /// The list that the next one follows.
         NodeList nodes();
 
-        /// `refusal` is called on any thread with the reason for a rejection, or with empty once `next` is
+        /// `rejection` is called on any thread with the reason for a rejection, or with empty once `next` is
         /// safe.
-        void change(NodeList next, Consumer<Optional<String>> refusal);
+        void change(NodeList next, Consumer<Optional<String>> rejection);
     }
 
     public JoinRequests(Cluster cluster, NodeConfig config, DiskReports disks, Environment environment, Lane lane) {
@@ -75,20 +75,20 @@ public final class JoinRequests {
     }
 
     private void received(NodeId from, MemorySegment message) {
-        var told = JoinMessage.decode(message)
+        var reported = JoinMessage.decode(message)
                 .filter(_ -> NODE.matcher(from.name()).matches());
-        if (told.isEmpty()) {
+        if (reported.isEmpty()) {
             environment.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
             return;
         }
-        disks.tell(from, told.get().disk());
-        told.get().address().ifPresent(address -> asked(from, address));
+        disks.report(from, reported.get().disk());
+        reported.get().address().ifPresent(address -> asked(from, address));
     }
 
     private void asked(NodeId node, Address address) {
         long now = environment.clock().nanos();
         asking.values().removeIf(request -> now - request.atNanos() > REMEMBERED_NANOS);
-        if (asking.size() < MOST_ASKING || asking.containsKey(node)) asking.put(node, new Request(address, now));
+        if (asking.size() < MAX_ASKING || asking.containsKey(node)) asking.put(node, new Request(address, now));
         if (!isChanging) decide();
         var answer = answer(node).getBytes(StandardCharsets.UTF_8);
         network.send(node, Network.JOINING, MemorySegment.ofArray(answer), MemorySegment.NULL);
@@ -99,7 +99,7 @@ public final class JoinRequests {
         asking.forEach((node, request) -> addresses.put(node, request.address()));
         var before = cluster.nodes();
         var decision = JoinRule.of(before, addresses, config.added().count(before));
-        refusals = decision.refusals();
+        rejections = decision.rejections();
         decision.next().ifPresent(this::change);
     }
 
@@ -107,19 +107,19 @@ public final class JoinRequests {
         isChanging = true;
         cluster.change(
                 next,
-                refusal -> lane.post(() -> {
+                rejection -> lane.post(() -> {
                     isChanging = false;
-                    var why = refusal.orElse("");
-                    if (refusal.isEmpty()) LOG.info("nodes=\"{}\" because new nodes asked to join", next);
-                    else if (!why.equals(refused)) LOG.warn("join request of new nodes rejected why=\"{}\"", why);
-                    refused = why;
+                    var why = rejection.orElse("");
+                    if (rejection.isEmpty()) LOG.info("nodes=\"{}\" because new nodes asked to join", next);
+                    else if (!why.equals(rejected)) LOG.warn("join request of new nodes rejected why=\"{}\"", why);
+                    rejected = why;
                 }));
     }
 
     /// Empty for a node that is listed.
     private String answer(NodeId node) {
         if (cluster.nodes().present().stream().map(Listed::node).anyMatch(node::equals)) return "";
-        var own = refusals.getOrDefault(node, refused);
+        var own = rejections.getOrDefault(node, rejected);
         return own.isEmpty() ? "the request is being submitted to the other nodes" : own;
     }
 }

@@ -19,37 +19,38 @@ import java.util.TreeSet;
 final class JoinRule {
     private JoinRule() {}
 
-    /// `next` includes the admitted nodes; empty if there are none. `refusals` gives the reasons for the others.
-    record Decision(Optional<NodeList> next, SortedMap<NodeId, String> refusals) {}
+    /// `next` includes the admitted nodes; empty if there are none. `rejections` gives the reasons for the others.
+    record Decision(Optional<NodeList> next, SortedMap<NodeId, String> rejections) {}
 
     /// `asking`: the nodes with the addresses at which members reach them. Those that are listed are passed over.
     /// The cluster has so many `shards`.
     static Decision of(NodeList before, SortedMap<NodeId, Address> asking, int shards) {
-        var refusals = new TreeMap<NodeId, String>();
+        var rejections = new TreeMap<NodeId, String>();
         var coming = new TreeMap<>(asking);
         for (var listed : before.present()) coming.remove(listed.node());
         for (var node : before.gone()) {
             var address = coming.remove(node);
-            if (address != null) refusals.put(node, removed(node, address));
+            if (address != null) rejections.put(node, removed(node, address));
         }
         while (!coming.isEmpty()) {
             var next = with(before, coming, shards);
-            var refusal = NodeListRule.objection(
+            var rejection = NodeListRule.objection(
                     before, before.nodes().stream().map(Listed::node).toList(), next);
-            if (refusal.isEmpty()) return new Decision(Optional.of(next), refusals);
-            refusals.put(coming.pollLastEntry().getKey(), refusal.get());
+            if (rejection.isEmpty()) return new Decision(Optional.of(next), rejections);
+            rejections.put(coming.pollLastEntry().getKey(), rejection.get());
         }
-        return new Decision(Optional.empty(), refusals);
+        return new Decision(Optional.empty(), rejections);
     }
 
     private static NodeList with(NodeList before, SortedMap<NodeId, Address> coming, int shards) {
         var voters = new TreeSet<>(before.with(Role.VOTER));
         voters.addAll(coming.keySet());
         return before.after(voters, coming, new TreeSet<>())
-                .withCopies(GrowthRule.copies(before, voters.size()), shards);
+                .withReplicationFactor(GrowthRule.replicationFactor(before, voters.size()), shards);
     }
 
     private static String removed(NodeId node, Address address) {
-        return node + " was removed from the cluster, and only an operator can add it again: trijet node add " + node + "@" + address;
+        return node + " was removed from the cluster, and only an operator can add it again: trijet node add " + node
+                + "@" + address;
     }
 }

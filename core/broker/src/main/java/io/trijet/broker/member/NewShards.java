@@ -83,7 +83,7 @@ public final class NewShards implements Feature {
         } else if (coming.stream()
                 .allMatch(
                         shard -> leaders.of(context.config().shardNumber(shard)).isPresent())) {
-            furnish(coming);
+            copyMetadata(coming);
             change(list.with(Stage.COMING, Stage.READABLE));
         }
     }
@@ -102,7 +102,7 @@ public final class NewShards implements Feature {
 
     /// They get what every other broker name has, but for topics whose order matters: their keys stay in the queues
     /// that they have.
-    private void furnish(List<String> coming) {
+    private void copyMetadata(List<String> coming) {
         var shards = context.config().shards();
         var catalog = machine.state().catalog();
         for (var topic : List.copyOf(catalog.topics())) {
@@ -133,9 +133,9 @@ public final class NewShards implements Feature {
     private void change(NodeList next) {
         isAsked = true;
         LOG.info("nodes=\"{}\" because every node has the new broker names", next);
-        members.change(next, refusal -> {
+        members.change(next, rejection -> {
             isAsked = false;
-            refusal.ifPresent(why -> LOG.warn("broker names not changed why=\"{}\"", why));
+            rejection.ifPresent(why -> LOG.warn("broker names not changed why=\"{}\"", why));
         });
     }
 }

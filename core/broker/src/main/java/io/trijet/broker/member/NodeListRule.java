@@ -18,7 +18,7 @@ import java.util.Set;
 /// Decides whether one node list of a cluster is a valid successor of another. Pure.
 public final class NodeListRule {
     /// Each member of a shard has them twice in a file of one page.
-    private static final int MOST_NAME_CHARS = 1_700;
+    private static final int MAX_NAME_CHARS = 1_700;
 
     private NodeListRule() {}
 
@@ -32,11 +32,11 @@ public final class NodeListRule {
                 : before.nodes().stream().map(Listed::node).toList();
         var names = next.nodes().stream().map(Listed::node).toList();
         if (names.size() < numbered.size() || !names.subList(0, numbered.size()).equals(numbered))
-            return Optional.of(
-                    "nodes keep their numbers, and new ones come last: the current nodes are " + numbered + ", not " + names);
+            return Optional.of("nodes keep their numbers, and new ones come last: the current nodes are " + numbered
+                    + ", not " + names);
         for (int i = 0; i < before.nodes().size(); i++) {
-            var refusal = objection(before.nodes().get(i), next.nodes().get(i));
-            if (refusal.isPresent()) return refusal;
+            var rejection = objection(before.nodes().get(i), next.nodes().get(i));
+            if (rejection.isPresent()) return rejection;
         }
         return size(next)
                 .or(() -> voters(next))
@@ -50,7 +50,8 @@ public final class NodeListRule {
             if (shard.stage() != AddedShard.Stage.COMING) continue;
             for (int number : shard.founders().keySet())
                 if (next.nodes().get(number).role() == Role.LEFT)
-                    return Optional.of(next.nodes().get(number).node() + " is bootstrapping broker name " + shard.name() + ": retry shortly");
+                    return Optional.of(next.nodes().get(number).node() + " is bootstrapping broker name " + shard.name()
+                            + ": retry shortly");
         }
         return Optional.empty();
     }
@@ -76,8 +77,7 @@ public final class NodeListRule {
                 next.added().subList(before.added().size(), next.added().size())) {
             var fault = NodeConfig.faultOfName(shard.name());
             if (fault.isPresent()) return fault;
-            if (!names.add(shard.name()))
-                return Optional.of("broker name " + shard.name() + " already exists");
+            if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
         }
         return names.size() > NodeConfig.MAX_SHARDS
                 ? Optional.of("a cluster can have at most " + NodeConfig.MAX_SHARDS + " broker names")
@@ -108,7 +108,8 @@ public final class NodeListRule {
         return next.gone().stream()
                 .filter(node -> voters.now().contains(node) || voters.next().contains(node))
                 .findFirst()
-                .map(node -> node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again");
+                .map(node ->
+                        node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again");
     }
 
     /// Why nobody may leave now: a shard without a leader may be amid a change of its voters that is not safe yet,
@@ -148,14 +149,18 @@ public final class NodeListRule {
 
     private static Optional<String> size(NodeList next) {
         if (next.nodes().size() > NodeConfig.MAX_MEMBERS)
-            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS + " nodes over its lifetime, and this one has reached" + " that limit: replace a node under its existing name");
+            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS
+                    + " nodes over its lifetime, and this one has reached"
+                    + " that limit: replace a node under its existing name");
         int names = next.present().stream()
                 .mapToInt(listed -> listed.node().name().length())
                 .sum();
-        if (names > MOST_NAME_CHARS)
-            return Optional.of("the node names total " + names + " characters; the maximum is " + MOST_NAME_CHARS + ": choose shorter ones");
+        if (names > MAX_NAME_CHARS)
+            return Optional.of("the node names total " + names + " characters; the maximum is " + MAX_NAME_CHARS
+                    + ": choose shorter ones");
         if (next.toString().length() > NodeList.MAX_CHARS)
-            return Optional.of("the names, addresses and racks of all nodes, including removed ones, exceed " + NodeList.MAX_CHARS + " characters: choose shorter ones");
+            return Optional.of("the names, addresses and racks of all nodes, including removed ones, exceed "
+                    + NodeList.MAX_CHARS + " characters: choose shorter ones");
         var seen = new HashSet<NodeId>();
         for (var listed : next.present())
             if (!seen.add(listed.node())) return Optional.of("node " + listed.node() + " already exists");
@@ -163,10 +168,11 @@ public final class NodeListRule {
     }
 
     /// Why the messages cannot be kept where the list says.
-    static Optional<String> copies(NodeList next, int shards) {
-        int copies = next.placement().copies();
-        if (copies != 0 && (copies < 3 || copies % 2 == 0))
-            return Optional.of(copies + " replicas tolerate no more failures than " + Math.max(1, copies - 1) + ": choose 3, 5 or 7, or a replica on every node");
+    static Optional<String> replicationFactor(NodeList next, int shards) {
+        int replicationFactor = next.placement().replicationFactor();
+        if (replicationFactor != 0 && (replicationFactor < 3 || replicationFactor % 2 == 0))
+            return Optional.of(replicationFactor + " replicas tolerate no more failures than "
+                    + Math.max(1, replicationFactor - 1) + ": choose 3, 5 or 7, or a replica on every node");
         return next.isPlaced(shards)
                 ? Optional.empty()
                 : Optional.of("the list does not assign replicas for each of the " + shards + " broker names");
@@ -174,12 +180,14 @@ public final class NodeListRule {
 
     private static Optional<String> voters(NodeList next) {
         int count = next.with(Role.VOTER).size();
-        if (count > VotingConfiguration.MAX_VOTERS && next.placement().copies() == 0)
-            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS + " nodes, not every node can hold every replica: first set the" + " replication factor, for example with 'trijet node copies 3'");
+        if (count > VotingConfiguration.MAX_VOTERS && next.placement().replicationFactor() == 0)
+            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS
+                    + " nodes, not every node can hold every replica: first set the"
+                    + " replication factor, for example with 'trijet node copies 3'");
         if (count == 0) return Optional.of("at least one node must vote");
         if (count == 2)
-            return Optional.of(
-                    "two voters tolerate no failure, like a single one," + " and each message would wait for both: choose one, or at least three");
+            return Optional.of("two voters tolerate no failure, like a single one,"
+                    + " and each message would wait for both: choose one, or at least three");
         return Optional.empty();
     }
 }

@@ -30,7 +30,7 @@ final class RepairRule {
     /// The next list if a node `isLost` by an operator's word: that needs no wait, and several may be.
     static Optional<NodeList> withoutLost(NodeList list, Predicate<NodeId> isLost) {
         var voters = list.with(Role.VOTER);
-        int copies = list.placement().copies();
+        int copies = list.placement().replicationFactor();
         if (copies == 0 || voters.size() <= copies) return Optional.empty();
         return voters.stream().filter(isLost).findFirst().map(node -> list.with(node, Role.AWAY));
     }
@@ -40,7 +40,7 @@ final class RepairRule {
         var silent = voters.stream()
                 .filter(node -> silentNanos.applyAsLong(node) > 0)
                 .toList();
-        int copies = list.placement().copies();
+        int copies = list.placement().replicationFactor();
         boolean isRepairable = copies > 0 && voters.size() > copies && silent.size() == 1;
         return isRepairable && silentNanos.applyAsLong(silent.getFirst()) >= afterNanos
                 ? Optional.of(list.with(silent.getFirst(), Role.AWAY))

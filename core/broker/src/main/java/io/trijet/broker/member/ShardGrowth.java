@@ -44,8 +44,9 @@ public final class ShardGrowth implements Feature {
         var config = context.config();
         var list = config.nodes().list();
         long now = context.clock().nanos();
-        boolean isSettled =
-                list.placement().copies() > 0 && config.added().lacking().isEmpty() && mayDecide.getAsBoolean();
+        boolean isSettled = list.placement().replicationFactor() > 0
+                && config.added().lacking().isEmpty()
+                && mayDecide.getAsBoolean();
         var names = isSettled ? GrowthRule.shards(list, config.shards(), foreignNames.get()) : List.<String>of();
         if (names.isEmpty()) dueSinceNanos = now;
         if (now - dueSinceNanos < config.limits().get(Limit.ADD_BROKER_NAMES_AFTER)) return;
@@ -55,6 +56,6 @@ public final class ShardGrowth implements Feature {
 
     private void change(NodeList next) {
         LOG.info("nodes=\"{}\" because there are too few broker names for them", next);
-        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no broker name added why=\"{}\"", why)));
+        members.change(next, rejection -> rejection.ifPresent(why -> LOG.warn("no broker name added why=\"{}\"", why)));
     }
 }

@@ -51,12 +51,14 @@ public final class ZoneListing implements Feature {
         isAsked = true;
         members.change(
                 new NodeList(list.number() + 1, list.nodes(), list.added(), list.placement()).withRacks(differing),
-                refusal -> {
+                rejection -> {
                     isAsked = false;
-                    if (refusal.isEmpty()) return;
+                    if (rejection.isEmpty()) return;
                     notBeforeNanos = context.clock().nanos() + AGAIN_NANOS;
                     LOG.warn(
-                            "replicas are not yet spread across these zones zones={} why=\"{}\"", differing, refusal.get());
+                            "replicas are not yet spread across these zones zones={} why=\"{}\"",
+                            differing,
+                            rejection.get());
                 });
     }
 }

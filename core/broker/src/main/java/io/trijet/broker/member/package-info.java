@@ -2,7 +2,8 @@
 /// Membership changes. An operator changes the cluster's nodes and voters through `ClusterMembers`, validated by
 /// `NodeListRule`; `replication.election.VoterChange` then applies the change in each shard. New nodes may request to
 /// join: `ClusterJoining` runs on the new node, `JoinRequests` on the members. The first shard's leader also acts
-/// without an operator: `CopyRepair`, `Departures`, `DiskBalance`, `NewShards`. It learns the nodes' disk usage from
+/// without an operator: `ReplicaRepair`, `NodeRemovals`, `DiskBalance`, `NewShards`. It learns the nodes' disk usage
+/// from
 /// `DiskExchange`.
 @NullMarked
 package io.trijet.broker.member;

@@ -68,7 +68,7 @@ final class AdminFeatures {
                 new ActivityHandler.Shared(
                         node.events(),
                         node.backlogs(),
-                        node.requests().quotas().excesses(),
+                        node.requests().quotas().violations(),
                         node.clients().memberships()));
     }
 
@@ -97,6 +97,6 @@ final class AdminFeatures {
                         storage.timers(),
                         storage.transactions(),
                         services.traffic()),
-                () -> ViewPublisher.refusals(services));
+                () -> ViewPublisher.rejections(services));
     }
 }

@@ -13,12 +13,12 @@ import io.trijet.broker.feature.ClusterLog;
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.foreign.ForeignRegistration;
 import io.trijet.broker.member.ClusterMembers;
-import io.trijet.broker.member.CopyRepair;
-import io.trijet.broker.member.Departures;
 import io.trijet.broker.member.DiskBalance;
 import io.trijet.broker.member.DiskExchange;
 import io.trijet.broker.member.NewShards;
+import io.trijet.broker.member.NodeRemovals;
 import io.trijet.broker.member.RecoveredNodeList;
+import io.trijet.broker.member.ReplicaRepair;
 import io.trijet.broker.member.ShardGrowth;
 import io.trijet.broker.member.ZoneListing;
 import io.trijet.broker.route.AddressExchange;
@@ -47,13 +47,13 @@ final class ClusterFeatures {
                 clusterUpgrade(services),
                 members,
                 new RecoveredNodeList(context, log(services)),
-                new CopyRepair(
+                new ReplicaRepair(
                         context,
                         members,
                         services.node().detector(),
                         services.leadership()::isHere,
                         cluster.nodes()::givenUp),
-                new Departures(context, members, cluster.nodes()::isFulfilled, services.leadership()::isHere),
+                new NodeRemovals(context, members, cluster.nodes()::isFulfilled, services.leadership()::isHere),
                 new ZoneListing(
                         context,
                         members,

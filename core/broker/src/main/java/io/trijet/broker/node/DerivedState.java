@@ -29,7 +29,7 @@ final class DerivedState {
     }
 
     /// What came before a log that does not begin at 0 must be in a checkpoint.
-    void checkBeginning() throws IOException {
+    void checkStart() throws IOException {
         long start = log.startPosition();
         if (start > 0 && parts.checkpoints().latest().isEmpty()) {
             throw new IOException("the log begins at " + start + " and no complete checkpoint covers what came before. "

@@ -70,7 +70,7 @@ public final class KnownNodes {
     }
 
     /// How the shard with this number stands. Without a leader its safe voters may not be the last word. On its lane.
-    void tell(int shard, ReplicationView now) {
+    void report(int shard, ReplicationView now) {
         if (now.leader().isPresent()) voters.put(shard, now.voters());
         else voters.remove(shard);
         if (now.recovery().isRestored()) recovering.remove(shard);
@@ -132,17 +132,18 @@ public final class KnownNodes {
     }
 
     /// Often the same.
-    void tell(NodeList list) {
+    void report(NodeList list) {
         var before = config.nodes().list();
         if (list.number() <= before.number() || !trouble.isEmpty()) return;
         if (list.present().stream().noneMatch(listed -> listed.node().equals(config.self()))) {
-            refuse("this node was removed from the cluster: stop it");
+            reject("this node was removed from the cluster: stop it");
             leave(list);
             return;
         }
         remember(list);
         if (!goesOnFrom(list)) {
-            refuse("this node started with members that differ from the cluster's," + " and has now learned the correct ones: restart it");
+            reject("this node started with members that differ from the cluster's,"
+                    + " and has now learned the correct ones: restart it");
             return;
         }
         config.nodes().become(list);
@@ -162,7 +163,7 @@ public final class KnownNodes {
             if (!listed.node().equals(config.self())) environment.network().dismiss(listed.node());
     }
 
-    private void refuse(String why) {
+    private void reject(String why) {
         trouble = why;
         LOG.warn("node={} why=\"{}\"", config.self(), why);
     }

@@ -56,7 +56,7 @@ final class NodeListExchange implements Feature {
             try {
                 if (message.byteSize() > 2L * NodeList.MAX_CHARS) throw new IllegalArgumentException("too long");
                 var text = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
-                nodes.tell(NodeList.parse(text));
+                nodes.report(NodeList.parse(text));
             } catch (IllegalArgumentException _) {
                 context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
             }

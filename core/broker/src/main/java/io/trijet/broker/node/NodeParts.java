@@ -3,7 +3,7 @@ package io.trijet.broker.node;
 
 import io.trijet.broker.foreign.ForeignBrokers;
 import io.trijet.broker.member.DiskReports;
-import io.trijet.broker.transaction.ProducerQuestions;
+import io.trijet.broker.transaction.ProducerCheckRelay;
 import io.trijet.broker.view.SummedGauges;
 import io.trijet.environment.Environment;
 import io.trijet.replication.FeatureLevel;
@@ -19,7 +19,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.quota.Quotas;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.ClientAddresses;
@@ -84,10 +84,11 @@ public record NodeParts(
                         quotas,
                         moves,
                         new Forwarder(config, environment),
-                        new PendingRoom("parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES))),
+                        new PendingRequestLimit(
+                                "parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES))),
                 new NodeRoutes(
                         leads, leaders, addresses, new GrpcAddresses(config), new ForeignBrokers(config, environment)),
-                new NodeClients(new SharedMemberships(), new ProducerQuestions(first)),
+                new NodeClients(new SharedMemberships(), new ProducerCheckRelay(first)),
                 new ClusterState(
                         catalog,
                         access,

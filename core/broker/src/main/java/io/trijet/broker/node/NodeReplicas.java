@@ -37,7 +37,7 @@ public final class NodeReplicas {
         var opened = new ArrayList<ReplicaHandle>();
         for (var shard : config.shards()) opened.add(open(shard, opened.size()));
         publish(List.copyOf(opened));
-        node.cluster().nodes().onChange(this::tellNodes);
+        node.cluster().nodes().onChange(this::notifyNodes);
     }
 
     private ReplicaHandle open(String shard, int number) throws IOException {
@@ -76,7 +76,7 @@ public final class NodeReplicas {
         config.names().add(shard);
         replica.start();
         publish(Stream.concat(all.stream(), Stream.of(replica)).toList());
-        tellNodes();
+        notifyNodes();
         first().shardAdded();
         return true;
     }
@@ -86,7 +86,7 @@ public final class NodeReplicas {
         found();
     }
 
-    private void tellNodes() {
+    private void notifyNodes() {
         var numbered = config.nodes().numbered();
         node.detector().become(numbered, config.initialMemberOf(0));
         for (var replica : all) replica.become(numbered, config.initialMemberOf(replica.number()));
@@ -120,7 +120,9 @@ public final class NodeReplicas {
         if (!recovery.conflict().isEmpty())
             return Optional.of(shard.shard() + " is stopped on this node: " + recovery.conflict());
         if (recovery.isRestored()) return Optional.empty();
-        return Optional.of(shard.shard() + " had a forced recovery, and only " + new TreeSet<>(shard.voters().now()) + " must have a message before it is acknowledged: start or replace the other nodes");
+        return Optional.of(shard.shard() + " had a forced recovery, and only "
+                + new TreeSet<>(shard.voters().now())
+                + " must have a message before it is acknowledged: start or replace the other nodes");
     }
 
     public ReplicaHandle first() {
@@ -130,7 +132,8 @@ public final class NodeReplicas {
     public ReplicaHandle named(String shard) {
         int number = config.shardNumber(shard);
         if (number < 0 || number >= all.size())
-            throw new IllegalArgumentException("broker name " + shard + " does not exist on this node, which has " + config.shards());
+            throw new IllegalArgumentException(
+                    "broker name " + shard + " does not exist on this node, which has " + config.shards());
         return all.get(number);
     }
 

@@ -3,7 +3,7 @@ package io.trijet.broker.node;
 
 import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.quota.Quotas;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.route.ClientMoves;
 import io.trijet.shard.route.RequestRouter;
 
@@ -11,4 +11,4 @@ import io.trijet.shard.route.RequestRouter;
 /// clients that exceed their quota, `moves` sends clients to other nodes, and `forwarder` reaches the shard's leader.
 /// `parked` is the capacity for requests that wait for a leader or for a topic.
 public record NodeRequests(
-        RequestRouter router, Quotas quotas, ClientMoves moves, Forwarder forwarder, PendingRoom parked) {}
+        RequestRouter router, Quotas quotas, ClientMoves moves, Forwarder forwarder, PendingRequestLimit parked) {}

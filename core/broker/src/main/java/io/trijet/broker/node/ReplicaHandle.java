@@ -17,7 +17,7 @@ import io.trijet.protocol.Request;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.Replication;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.shard.config.NodeList;
@@ -28,8 +28,8 @@ import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.Checkpoints;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class ReplicaHandle implements ShardEndpoint {
                 var found = services.storage().finder().find(request, by);
                 asker.post(() -> whenFound.accept(found));
             });
-            if (!isDone) asker.post(() -> whenFound.accept(new Found.Refused(RequestGuard.FAILED)));
+            if (!isDone) asker.post(() -> whenFound.accept(new Found.Rejected(RequestGuard.FAILED)));
         });
     }
 
@@ -113,9 +113,9 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     /// With the outcome comes the store time of the newest message that is known to be safe here; 0 if there is none.
-    public void recover(RecoveryWish wish, ObjLongConsumer<RecoveryOutcome> outcome) {
+    public void recover(RecoveryRequest request, ObjLongConsumer<RecoveryOutcome> outcome) {
         var appender = services.writing().appender();
-        lane.post(() -> replication.recover(wish, found -> outcome.accept(found, appender.newestTimestamp())));
+        lane.post(() -> replication.recover(request, found -> outcome.accept(found, appender.newestTimestamp())));
     }
 
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
@@ -126,15 +126,15 @@ public final class ReplicaHandle implements ShardEndpoint {
         lane.post(() -> ClusterFeatures.clusterUpgrade(services).finish(outcome));
     }
 
-    public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        lane.post(() -> ClusterFeatures.clusterMembers(services).change(next, refusal));
+    public void changeNodes(NodeList next, Consumer<Optional<String>> rejection) {
+        lane.post(() -> ClusterFeatures.clusterMembers(services).change(next, rejection));
     }
 
-    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> refusal) {
+    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
         query(
                 "check of a node list",
-                refusal,
-                _ -> refusal.accept(ClusterFeatures.clusterMembers(services).objection(next)));
+                rejection,
+                _ -> rejection.accept(ClusterFeatures.clusterMembers(services).objection(next)));
     }
 
     /// The cluster has these nodes now: see `Replication.become`.
@@ -196,17 +196,17 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
-    public void kept(KeptAsk ask, QueryCaller<KeptAnswer> whenRead) {
+    public void kept(KeptFetchRequest ask, QueryCaller<KeptFetchResponse> whenRead) {
         query("kept messages", whenRead, _ -> whenRead.accept(kept(ask)));
     }
 
-    private KeptAnswer kept(KeptAsk ask) {
+    private KeptFetchResponse kept(KeptFetchRequest ask) {
         try {
             boolean leads = replication.leadership() instanceof Leadership.Leading;
             return services.storage().kept().after(ask, KEPT_BYTES, leads);
         } catch (CorruptRecordException _) {
             // Counted and reported: another replica has it.
-            return new KeptAnswer.Whole(0);
+            return new KeptFetchResponse.Whole(0);
         } catch (IOException e) {
             throw parts.failure(e);
         }

@@ -25,10 +25,10 @@ import io.trijet.shard.log.Checkpointer;
 import io.trijet.shard.log.DeletionCount;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.Indexer;
-import io.trijet.shard.log.MessageSizes;
 import io.trijet.shard.log.ReclaimableLog;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.log.TopicMessageSizes;
 import io.trijet.shard.log.TopicRetention;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.message.MessageWriter;
@@ -203,7 +203,7 @@ final class ShardAssembly {
                         replication,
                         appender));
         var nextOffsets = new NextQueueOffsets(queues);
-        var capacity = new SendCapacity(pending, housekeeping::refusal, context.meter());
+        var capacity = new SendCapacity(pending, housekeeping::rejection, context.meter());
         var writing = new ShardWriting(appender, pending, new MessageWriter(context, appender, capacity, nextOffsets));
         var storage = new ShardStorage(
                 log,
@@ -217,7 +217,7 @@ final class ShardAssembly {
                 new MessageFinder(
                         context, log, queues, replication, node.cluster().access(), stored.archive()::isArchived),
                 new StoreTimes(queues, log, stored.archive()::newestMillis),
-                new MessageSizes(context, log, queues),
+                new TopicMessageSizes(context, log, queues),
                 stored.arrivals(),
                 housekeeping,
                 stored.kept());

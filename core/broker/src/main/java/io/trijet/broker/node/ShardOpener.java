@@ -41,17 +41,17 @@ public final class ShardOpener {
         config = node.config();
         first = node.environment().lanes().apply(config.shards().getFirst());
         count = config.shards().size();
-        node.cluster().nodes().onChange(this::tellIfDue);
+        node.cluster().nodes().onChange(this::reportIfDue);
     }
 
     /// From now on `whenDue` is called on a lane when there may be a `next` shard. Call this after the node has
     /// started.
     public void onDue(Runnable whenDue) {
         listener = whenDue;
-        first.post(this::tellIfDue);
+        first.post(this::reportIfDue);
     }
 
-    private void tellIfDue() {
+    private void reportIfDue() {
         if (!config.added().lacking().isEmpty()) listener.run();
     }
 
@@ -72,7 +72,7 @@ public final class ShardOpener {
                 if (!replicas.add(shard.name, replica)) return;
                 LOG.info("broker name opened broker={} node={}", shard.name, config.self());
                 whenServed.accept(shard);
-                tellIfDue();
+                reportIfDue();
             });
         } catch (IOException e) {
             cannot(shard, e.getMessage() + ": check its disk, and restart it");

@@ -19,11 +19,11 @@ final class ShardPublisher {
         node = services.node();
     }
 
-    void tellLead() {
+    void reportLeadership() {
         var known = services.leadership();
         int number = context.number();
         long now = context.clock().nanos();
-        node.routes().leads().tell(number, known.term(), known.leader(), known.isHere(), now);
+        node.routes().leads().report(number, known.term(), known.leader(), known.isHere(), now);
         known.leader().ifPresent(leader -> node.requests().forwarder().leads(number, leader));
     }
 
@@ -36,7 +36,7 @@ final class ShardPublisher {
         var machine = services.state().machine();
         var indexer = parts.indexer();
         parts.orStop(() -> node.cluster().level().raise(machine.safeState().level()));
-        node.cluster().nodes().tell(machine.safeState().nodes(context.config().clusterId()));
+        node.cluster().nodes().report(machine.safeState().nodes(context.config().clusterId()));
         var safe = machine.safeState().catalog();
         boolean isWhole = leads ? safe.hasVersionsOf(machine.state().catalog()) : indexer.hasCaughtUp();
         long position = leads ? services.replication().safeEnd() : indexer.position();

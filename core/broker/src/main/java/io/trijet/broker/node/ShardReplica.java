@@ -34,7 +34,7 @@ final class ShardReplica implements Replication.Listener {
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
     private static final long CLOCK_LOOK_NANOS = Duration.ofMillis(50).toNanos();
     /// Two seconds: slow responses say nothing about the clock, and a cluster on slow links must work too.
-    private static final int MOST_CLOCK_LOOKS = 40;
+    private static final int MAX_CLOCK_LOOKS = 40;
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -106,7 +106,7 @@ final class ShardReplica implements Replication.Listener {
             if (health.state() == MemberHealth.State.ALIVE) context.lane().post(() -> requests.reached(member));
         });
         // Replication has reported again what a crash may have prevented from being saved.
-        if (!awaitsState) parts.orStop(derived::checkBeginning);
+        if (!awaitsState) parts.orStop(derived::checkStart);
         parts.orStop(parts.indexer()::mustCatchUp);
         started = true;
         parts.indexer().whenWalked(this::indexed);
@@ -136,9 +136,9 @@ final class ShardReplica implements Replication.Listener {
     }
 
     private void awaitAnswers(long deadlineNanos, Runnable whenDrained) {
-        boolean allTold = services.writing().pending().count() == 0;
+        boolean allReported = services.writing().pending().count() == 0;
         long now = context.clock().nanos();
-        if (allTold || now - deadlineNanos >= 0) {
+        if (allReported || now - deadlineNanos >= 0) {
             stopLeading();
             services.replication().drain(whenDrained);
         } else {
@@ -168,7 +168,7 @@ final class ShardReplica implements Replication.Listener {
         leadership = now;
         logger.info("leadership={} was={} broker={} node={}", now, before, context.name(), self);
         stopLeading();
-        publisher.tellLead();
+        publisher.reportLeadership();
         if (now instanceof Leadership.Leading(long term)) beginToLead(term);
         else if (before instanceof Leadership.Leading)
             derived.rewind(parts.indexer().position());
@@ -192,7 +192,7 @@ final class ShardReplica implements Replication.Listener {
     public void fenced(boolean isFenced) {
         logger.info("fenced={} broker={} node={}", isFenced, context.name(), self);
         appender.fence(isFenced);
-        publisher.tellLead();
+        publisher.reportLeadership();
         if (appender.isOpen()) requests.serveParked();
     }
 
@@ -250,7 +250,7 @@ final class ShardReplica implements Replication.Listener {
     // ---- leading
 
     private void beginToLead(long term) {
-        leadOnceClockIsCompared(term, context.config().electsLeaders() ? MOST_CLOCK_LOOKS : 0);
+        leadOnceClockIsCompared(term, context.config().electsLeaders() ? MAX_CLOCK_LOOKS : 0);
     }
 
     /// A process may be elected before it has learned that its wall clock is wrong, and would timestamp messages
@@ -267,7 +267,7 @@ final class ShardReplica implements Replication.Listener {
 
     private void lead(long term) {
         appender.open(term);
-        publisher.tellLead();
+        publisher.reportLeadership();
         logger.info(
                 "leads=true term={} end={} safe={} broker={} node={}",
                 term,

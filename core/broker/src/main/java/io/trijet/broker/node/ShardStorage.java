@@ -3,8 +3,8 @@ package io.trijet.broker.node;
 
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.log.Housekeeping;
-import io.trijet.shard.log.MessageSizes;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.log.TopicMessageSizes;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.transaction.PendingTransactions;
@@ -25,7 +25,7 @@ record ShardStorage(
         Timers timers,
         MessageFinder finder,
         StoreTimes times,
-        MessageSizes sizes,
+        TopicMessageSizes sizes,
         MessageArrivals arrivals,
         Housekeeping housekeeping,
         KeptExchange kept) {}

@@ -3,7 +3,7 @@ package io.trijet.broker.node;
 
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.broker.view.ShardStatus;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
@@ -57,7 +57,7 @@ final class ViewPublisher {
                 .set(BrokerMetric.SENDS_WAITING, services.context().number(), waiting);
         var cluster = services.node().cluster();
         int number = services.context().number();
-        cluster.nodes().tell(number, picture.shard().replication());
+        cluster.nodes().report(number, picture.shard().replication());
         cluster.disks().stores(number, services.storage().housekeeping().storedBytes());
         latest = picture;
         return picture;
@@ -72,14 +72,14 @@ final class ViewPublisher {
                 services.storage().queues().ranges(),
                 services.storage().log().damagedRanges(),
                 services.storage().log().scrubPasses(),
-                refusals(services),
+                rejections(services),
                 services.storage().sizes()::averages);
     }
 
     /// What the shard currently rejects.
-    static List<Refusal> refusals(ShardServices services) {
+    static List<Rejection> rejections(ShardServices services) {
         var storage = services.storage();
-        var found = new ArrayList<>(Refusal.of(
+        var found = new ArrayList<>(Rejection.of(
                 storage.log(),
                 storage.housekeeping(),
                 storage.transactions(),
@@ -87,9 +87,9 @@ final class ViewPublisher {
                 services.context().config().limits().count(Limit.MAX_DELAYED_MESSAGES)));
         services.node()
                 .site()
-                .refusal(services.context()::isKeptBy)
+                .rejection(services.context()::isKeptBy)
                 .filter(_ -> !services.leadership().waivesZones())
-                .ifPresent(why -> found.addFirst(new Refusal(Refusal.Kind.SENDS, why)));
+                .ifPresent(why -> found.addFirst(new Rejection(Rejection.Kind.SENDS, why)));
         return found;
     }
 }

@@ -68,14 +68,14 @@ public final class AckHandler implements Feature {
         long count = 0;
         for (var entry : request.batch().entries()) count += entry.messages().cardinality();
         if (count > MAX_BATCH_MESSAGES) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.INVALID_PARAMETER,
                     "the batch acknowledges " + count + " messages; the maximum is " + MAX_BATCH_MESSAGES);
             return;
         }
         if (!parts.leadership().isHere()) {
-            exchange.refuse(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+            exchange.reject(
+                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
             return;
         }
         var messages = new ArrayList<GroupOffset>();
@@ -99,10 +99,10 @@ public final class AckHandler implements Feature {
     private @Nullable Response fault(GroupOffset message, Optional<Long> poppedMillis) {
         var machine = parts.machine();
         if (!parts.leadership().isHere())
-            return Response.refuse(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+            return Response.reject(
+                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
         if (poppedMillis.isEmpty())
-            return Response.refuse(ResponseCode.INVALID_PARAMETER, "extraInfo is not a valid receipt handle");
+            return Response.reject(ResponseCode.INVALID_PARAMETER, "extraInfo is not a valid receipt handle");
         var delivery =
                 machine.state().deliveries(message.group(), message.queue()).of(message.queueOffset());
         long next = machine.offset(message.group(), RetryQueues.stored(message.group(), message.queue()))
@@ -111,14 +111,15 @@ public final class AckHandler implements Feature {
                 delivery == null ? message.queueOffset() < next : delivery.poppedMillis() == poppedMillis.get();
         return isKnown
                 ? null
-                : Response.refuse(
+                : Response.reject(
                         ResponseCode.NO_MESSAGE,
-                        "the receipt handle is no longer valid: message " + message.queueOffset() + " of " + message.queue() + " was delivered to another consumer, or was never delivered");
+                        "the receipt handle is no longer valid: message " + message.queueOffset() + " of "
+                                + message.queue() + " was delivered to another consumer, or was never delivered");
     }
 
     private void gather(List<GroupOffset> messages, Waiting request) {
         if (!parts.pending().hasRoom(0)) {
-            request.exchange.refuse(
+            request.exchange.reject(
                     ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
             return;
         }
@@ -161,9 +162,11 @@ public final class AckHandler implements Feature {
         var delivery = machine.state().deliveries(change.group(), queue).of(change.queueOffset());
         if (fault != null) exchange.answer(fault);
         else if (delivery == null)
-            exchange.refuse(ResponseCode.NO_MESSAGE, "the message is already acknowledged: its invisible time cannot be changed");
-        else if (change.invisibleMillis() < 0 || change.invisibleMillis() > PopRules.MOST_INVISIBLE_MILLIS)
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, PopRules.invisibleTimeFault(change.invisibleMillis()));
+            exchange.reject(
+                    ResponseCode.NO_MESSAGE,
+                    "the message is already acknowledged: its invisible time cannot be changed");
+        else if (change.invisibleMillis() < 0 || change.invisibleMillis() > PopRules.MAX_INVISIBLE_MILLIS)
+            exchange.reject(ResponseCode.INVALID_PARAMETER, PopRules.invisibleTimeFault(change.invisibleMillis()));
         else store(change, message, delivery, exchange);
     }
 
@@ -183,7 +186,7 @@ public final class AckHandler implements Feature {
                                 outcome, LOST, () -> exchange.answer(new Result.Invisible(popped, invisible))));
         if (isProposed) pops.visibleAt(new PendingPop.Key(change.group(), change.topic()), due);
         else
-            exchange.refuse(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+            exchange.reject(
+                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
     }
 }

@@ -73,7 +73,7 @@ final class DeadDeliveries {
         return delivery.attempt() > Math.max(0, groups.config(group).maxRetries());
     }
 
-    void bury(String group, QueueKey queue, Delivery delivery) {
+    void deadLetter(String group, QueueKey queue, Delivery delivery) {
         sendBack(group, queue, delivery, NEVER_AGAIN);
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// One pop request from its arrival to its response. `access` are the users and policies under which its sender was
 /// authorized. It waits for messages until `deadlineNanos`, and may search at least until `earliestEndNanos`. With
-/// `onlyTells`, the consumer only asks whether there is something to pop and receives no messages.
+/// `onlyReports`, the consumer only asks whether there is something to pop and receives no messages.
 record PendingPop(
         Request.Pop request,
         Optional<SqlFilter> filter,
@@ -17,7 +17,7 @@ record PendingPop(
         AccessTable access,
         long deadlineNanos,
         long earliestEndNanos,
-        boolean onlyTells) {
+        boolean onlyReports) {
     private static final int FIXED_BYTES = 512;
 
     /// Pops of one group and topic compete for the same messages.

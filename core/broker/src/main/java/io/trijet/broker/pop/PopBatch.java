@@ -87,7 +87,7 @@ final class PopBatch {
     private static boolean isNear(PoppedMessage first, PoppedMessage other) {
         return first.attempt() == other.attempt()
                 && first.queue().equals(other.queue())
-                && other.queueOffset() - first.queueOffset() < Delivery.MOST;
+                && other.queueOffset() - first.queueOffset() < Delivery.MAX;
     }
 
     private Delivery delivery(PoppedMessage first, long pending) {

@@ -101,7 +101,7 @@ public final class PopHandler implements Feature {
                 wait.topic(),
                 wait.queueId(),
                 1,
-                PopRules.MOST_INVISIBLE_MILLIS,
+                PopRules.MAX_INVISIBLE_MILLIS,
                 wait.pollMillis(),
                 true,
                 all,
@@ -109,18 +109,18 @@ public final class PopHandler implements Feature {
                 wait.attemptId());
     }
 
-    private void pop(Request.Pop request, Exchange exchange, boolean onlyTells) {
-        var tooEarly = parts.level().refusal(FeatureLevel.POP, "POP consumers");
+    private void pop(Request.Pop request, Exchange exchange, boolean onlyReports) {
+        var tooEarly = parts.level().rejection(FeatureLevel.POP, "POP consumers");
         if (tooEarly.isPresent()) {
-            exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return;
         }
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
         switch (PopRules.judge(request, group, topic)) {
-            case PopRules.Admission.Refused(int code, var why) -> {
+            case PopRules.Admission.Rejected(int code, var why) -> {
                 context.meter().add(BrokerMetric.PULLS_REFUSED, 1);
-                exchange.refuse(code, why);
+                exchange.reject(code, why);
             }
             case PopRules.Admission.Admitted(var filter) ->
                 serve(new PendingPop(
@@ -130,15 +130,15 @@ public final class PopHandler implements Feature {
                         access.table(),
                         deadline(request, exchange),
                         context.clock().nanos() + MIN_SEARCH_NANOS,
-                        onlyTells));
+                        onlyReports));
         }
     }
 
     private long deadline(Request.Pop request, Exchange exchange) {
-        long most = exchange.request().mostHoldNanos(context.config().limits().get(Limit.MAX_PULL_HOLD));
-        long wished = Math.clamp(request.pollMillis(), 0, Duration.ofDays(1).toMillis());
+        long max = exchange.request().maxHoldNanos(context.config().limits().get(Limit.MAX_PULL_HOLD));
+        long requested = Math.clamp(request.pollMillis(), 0, Duration.ofDays(1).toMillis());
         return context.clock().nanos()
-                + Math.min(most, Duration.ofMillis(wished).toNanos());
+                + Math.min(max, Duration.ofMillis(requested).toNanos());
     }
 
     /// Begins a search. True if the pop got an answer, or will get one without waiting for messages.
@@ -164,17 +164,17 @@ public final class PopHandler implements Feature {
 
     private boolean searchOn(PopSearch search, boolean isStale) {
         var pop = search.pop();
-        var refusal = refusal(pop);
-        if (refusal != null) {
-            pop.exchange().answer(refusal);
+        var rejection = rejection(pop);
+        if (rejection != null) {
+            pop.exchange().answer(rejection);
             return true;
         }
-        if (memory.isFull() && !pop.onlyTells()) {
+        if (memory.isFull() && !pop.onlyReports()) {
             if (!memory.defer(pop)) tooMany(pop);
             return true;
         }
         long begunNanos = context.clock().nanos();
-        var aboveLimit = pop.onlyTells()
+        var aboveLimit = pop.onlyReports()
                 ? Optional.<String>empty()
                 : aboveLimit(pop.request().group());
         var outcome =
@@ -183,10 +183,10 @@ public final class PopHandler implements Feature {
             case Outcome.Found(var batch) -> give(pop, batch, begunNanos);
             case Outcome.Available() -> answer(pop, true, false);
             case Outcome.Unstarted() -> start(pop);
-            case Outcome.NotLeading() -> refuseAsFollower(pop.exchange());
+            case Outcome.NotLeading() -> rejectAsFollower(pop.exchange());
             case Outcome.Unfinished() -> pause(search);
             case Outcome.Exhausted() -> {
-                if (aboveLimit.isPresent()) pop.exchange().refuse(ResponseCode.SYSTEM_BUSY, aboveLimit.get());
+                if (aboveLimit.isPresent()) pop.exchange().reject(ResponseCode.SYSTEM_BUSY, aboveLimit.get());
                 else await(pop, isStale);
             }
         }
@@ -208,15 +208,15 @@ public final class PopHandler implements Feature {
         var answer = whenStored(pop.exchange(), () -> pop.exchange().answer(batch.result(source.left(request))));
         AppendListener waiter = outcome -> {
             memory.release(batch.bytes());
-            answer.told(outcome);
+            answer.reported(outcome);
         };
         if (machine.propose(batch.change(), waiter)) memory.hold(batch.bytes());
-        else refuseAsFollower(pop.exchange());
+        else rejectAsFollower(pop.exchange());
         waiting.visibleAt(pop.key(), batch.dueMillis());
     }
 
-    private static void answer(PendingPop question, boolean hasMessage, boolean isFull) {
-        question.exchange().answer(new Result.Available(hasMessage, isFull));
+    private static void answer(PendingPop query, boolean hasMessage, boolean isFull) {
+        query.exchange().answer(new Result.Available(hasMessage, isFull));
     }
 
     /// Gives the group its start offsets. They become safe before it pops, or a new leader might start it further on.
@@ -225,9 +225,11 @@ public final class PopHandler implements Feature {
             if (starts.isPresent()) pop.exchange().guard(() -> start(pop, starts.get()));
             else
                 pop.exchange()
-                        .refuse(
+                        .reject(
                                 ResponseCode.SYSTEM_BUSY,
-                                "the start offset of group " + pop.request().group() + " in topic " + pop.request().topic() + " depends on a broker name that is not responding; try again");
+                                "the start offset of group " + pop.request().group() + " in topic "
+                                        + pop.request().topic()
+                                        + " depends on a broker name that is not responding; try again");
         });
     }
 
@@ -235,7 +237,7 @@ public final class PopHandler implements Feature {
         var fault = machine.fault(
                 pop.request().group(), starts.stream().map(GroupOffset::queue).toList());
         if (fault.isPresent()) {
-            pop.exchange().refuse(ResponseCode.SYSTEM_BUSY, fault.get());
+            pop.exchange().reject(ResponseCode.SYSTEM_BUSY, fault.get());
             return;
         }
         int from = 0;
@@ -244,41 +246,42 @@ public final class PopHandler implements Feature {
             machine.propose(
                     new StateChange.OffsetsCommitted(starts.subList(from, from + MAX_STARTS)), AppendListener.NOBODY);
         var last = new StateChange.OffsetsCommitted(starts.subList(from, starts.size()));
-        if (!machine.propose(last, whenStored(pop.exchange(), () -> serve(pop)))) refuseAsFollower(pop.exchange());
+        if (!machine.propose(last, whenStored(pop.exchange(), () -> serve(pop)))) rejectAsFollower(pop.exchange());
     }
 
-    private @Nullable Response refusal(PendingPop pop) {
+    private @Nullable Response rejection(PendingPop pop) {
         if (!parts.leadership().isHere())
-            return Response.refuse(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+            return Response.reject(
+                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
         if (!parts.pending().hasRoom(0))
-            return Response.refuse(
+            return Response.reject(
                     ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
         var request = pop.request();
         var group = request.group();
         var topic = parts.topics().find(request.topic());
-        var fault = PopRules.refusal(request, groups.find(group), topic);
-        if (fault != null) return Response.refuse(fault.code(), fault.why());
+        var fault = PopRules.rejection(request, groups.find(group), topic);
+        if (fault != null) return Response.reject(fault.code(), fault.why());
         return access.revoked(pop.access(), pop.exchange().request()).orElse(null);
     }
 
     /// Why the group gets no new message. It still gets those again whose time is over: their consumers may be dead.
     private Optional<String> aboveLimit(String group) {
-        int most = context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP);
-        if (machine.state().invisibleCount() < most) return Optional.empty();
+        int max = context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP);
+        if (machine.state().invisibleCount() < max) return Optional.empty();
         long given = 0;
         for (var each : machine.state().deliveriesOf(group).values()) given += each.messageCount();
-        return given < most
+        return given < max
                 ? Optional.empty()
-                : Optional.of("group " + group + " has " + given + " unacknowledged messages: max-invisible-per-group = " + most);
+                : Optional.of("group " + group + " has " + given
+                        + " unacknowledged messages: max-invisible-per-group = " + max);
     }
 
     private static AppendListener whenStored(Exchange exchange, Runnable then) {
         return outcome -> exchange.endStored(outcome, "leadership was lost while messages were being popped", then);
     }
 
-    private void refuseAsFollower(Exchange exchange) {
-        exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+    private void rejectAsFollower(Exchange exchange) {
+        exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
     }
 
     private void pause(PopSearch search) {
@@ -297,14 +300,18 @@ public final class PopHandler implements Feature {
 
     private void tooMany(PendingPop pop) {
         context.meter().add(BrokerMetric.PULLS_TOO_MANY, 1);
-        if (pop.onlyTells()) answer(pop, false, true);
-        else pop.exchange().refuse(ResponseCode.POLLING_FULL, "too many consumers are waiting on this node: max-waiting-pulls");
+        if (pop.onlyReports()) answer(pop, false, true);
+        else
+            pop.exchange()
+                    .reject(
+                            ResponseCode.POLLING_FULL,
+                            "too many consumers are waiting on this node: max-waiting-pulls");
     }
 
     private void nothing(PendingPop pop) {
         parts.traffic().missed();
-        if (pop.onlyTells()) answer(pop, false, false);
-        else pop.exchange().refuse(ResponseCode.POLLING_TIMEOUT, "no message yet");
+        if (pop.onlyReports()) answer(pop, false, false);
+        else pop.exchange().reject(ResponseCode.POLLING_TIMEOUT, "no message yet");
     }
 
     /// Messages that the group popped of the topic become visible again at this time.

@@ -48,7 +48,7 @@ final class PopReader {
     long read(QueueKey queue, long from, long end, StepBudget budget, Visitor visitor) {
         var scan = new Scan(from, budget, visitor);
         while (scan.at < end && scan.mayGoOn()) {
-            var entries = entries(queue, scan.at, (int) Math.min(end - scan.at, Delivery.MOST));
+            var entries = entries(queue, scan.at, (int) Math.min(end - scan.at, Delivery.MAX));
             // Damaged, or a new leader does not know yet that the messages are safe.
             if (entries.isEmpty() || !scan.visitAll(entries)) break;
         }

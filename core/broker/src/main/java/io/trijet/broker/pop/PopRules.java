@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides which pops are served, and what an ordered one may take (RocketMQ: `PopMessageProcessor`). Pure.
 final class PopRules {
     /// For so long a popped message may stay invisible.
-    static final long MOST_INVISIBLE_MILLIS = Duration.ofHours(12).toMillis();
+    static final long MAX_INVISIBLE_MILLIS = Duration.ofHours(12).toMillis();
     /// An ordered pop's attempt id is stored with each of its deliveries. Clients send a UUID.
     static final int MAX_ATTEMPT_ID_CHARACTERS = 128;
     /// Leaders whose times differ by more than this do not follow the same clock: one had not yet received the
@@ -26,7 +26,7 @@ final class PopRules {
     sealed interface Admission {
         record Admitted(Optional<SqlFilter> filter) implements Admission {}
 
-        record Refused(int code, String why) implements Admission {}
+        record Rejected(int code, String why) implements Admission {}
     }
 
     /// Answer to an ordered consumer's pop of one queue.
@@ -42,31 +42,32 @@ final class PopRules {
     private PopRules() {}
 
     static Admission judge(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
-        var refused = refusal(pop, group, topic);
-        return refused == null ? filter(pop) : refused;
+        var rejected = rejection(pop, group, topic);
+        return rejected == null ? filter(pop) : rejected;
     }
 
     /// What is wrong with a pop, also after it has waited; null if nothing is.
-    static Admission.@Nullable Refused refusal(
+    static Admission.@Nullable Rejected rejection(
             Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
         if (group == null)
-            return new Admission.Refused(
+            return new Admission.Rejected(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pop.group());
         if (!group.consumeEnabled())
-            return new Admission.Refused(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pop.group());
+            return new Admission.Rejected(
+                    ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pop.group());
         if (topic == null)
-            return new Admission.Refused(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pop.topic());
+            return new Admission.Rejected(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pop.topic());
         if (!Permission.isReadable(topic.permission()))
-            return new Admission.Refused(ResponseCode.NO_PERMISSION, "topic " + pop.topic() + " is not readable");
+            return new Admission.Rejected(ResponseCode.NO_PERMISSION, "topic " + pop.topic() + " is not readable");
         if (pop.queueId() >= topic.readQueues())
-            return new Admission.Refused(
+            return new Admission.Rejected(
                     ResponseCode.INVALID_PARAMETER,
                     "queue " + pop.queueId() + " of topic " + pop.topic() + " does not exist: it has "
                             + topic.readQueues());
-        if (pop.invisibleMillis() < 1 || pop.invisibleMillis() > MOST_INVISIBLE_MILLIS)
-            return new Admission.Refused(ResponseCode.INVALID_PARAMETER, invisibleTimeFault(pop.invisibleMillis()));
+        if (pop.invisibleMillis() < 1 || pop.invisibleMillis() > MAX_INVISIBLE_MILLIS)
+            return new Admission.Rejected(ResponseCode.INVALID_PARAMETER, invisibleTimeFault(pop.invisibleMillis()));
         if (pop.attemptId().length() > MAX_ATTEMPT_ID_CHARACTERS)
-            return new Admission.Refused(
+            return new Admission.Rejected(
                     ResponseCode.INVALID_PARAMETER,
                     "the attempt id has " + pop.attemptId().length() + " characters; the maximum is "
                             + MAX_ATTEMPT_ID_CHARACTERS);
@@ -74,21 +75,21 @@ final class PopRules {
     }
 
     static String invisibleTimeFault(long millis) {
-        return "the invisible time must be 1 to " + MOST_INVISIBLE_MILLIS + " ms, was " + millis;
+        return "the invisible time must be 1 to " + MAX_INVISIBLE_MILLIS + " ms, was " + millis;
     }
 
     private static Admission filter(Request.Pop pop) {
         if (pop.wanted().isTagExpression()) return new Admission.Admitted(Optional.empty());
         return switch (SqlFilter.of(pop.wanted())) {
             case SqlFilter.Parsed.Good(var filter) -> new Admission.Admitted(Optional.of(filter));
-            case SqlFilter.Parsed.Bad(var why) -> new Admission.Refused(ResponseCode.SUBSCRIPTION_PARSE_FAILED, why);
+            case SqlFilter.Parsed.Bad(var why) -> new Admission.Rejected(ResponseCode.SUBSCRIPTION_PARSE_FAILED, why);
         };
     }
 
     /// What is to be visible later than this was dated by a clock that was ahead, perhaps by months: nobody may wait
     /// for that.
     static long latestDueMillis(long nowMillis) {
-        return nowMillis + MOST_INVISIBLE_MILLIS + APART_MILLIS;
+        return nowMillis + MAX_INVISIBLE_MILLIS + APART_MILLIS;
     }
 
     static boolean isOver(Delivery delivery, long nowMillis) {

@@ -47,7 +47,7 @@ final class PopSource {
         var request = pop.request();
         var topic = parts.topics().find(request.topic());
         if (topic == null
-                || pop.onlyTells()
+                || pop.onlyReports()
                 || !PriorityRule.isByPriority(
                         request, topic, group, context.environment().randomness()))
             return new PopSearch(pop, turn++, false);
@@ -79,10 +79,10 @@ final class PopSource {
             step.budget.spendItems(1);
             if (index < own && offsets.next(request.group(), queue).isEmpty())
                 return step.foundOr(new Outcome.Unstarted());
-            if (pop.onlyTells() && hasAny(step, queue)) return new Outcome.Available();
+            if (pop.onlyReports() && hasAny(step, queue)) return new Outcome.Available();
             var visit = Visit.IDLE;
             if (search.isByPriority() && index < own) visit = mayTakeNew ? takeNew(step, queue) : Visit.IDLE;
-            else if (!pop.onlyTells()) visit = visit(step, queue, mayTakeNew && index < own + aliases);
+            else if (!pop.onlyReports()) visit = visit(step, queue, mayTakeNew && index < own + aliases);
             if (visit == Visit.REJECTED) return new Outcome.NotLeading();
             search.visited(visit == Visit.HAS_MORE);
         }

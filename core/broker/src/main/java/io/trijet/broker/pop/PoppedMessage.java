@@ -3,7 +3,7 @@ package io.trijet.broker.pop;
 
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
-import io.trijet.protocol.message.Placement;
+import io.trijet.protocol.message.MessagePlacement;
 import io.trijet.shard.state.RetryQueues;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
@@ -34,7 +34,7 @@ record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegmen
                 message.preparedTransactionOffset(),
                 message.properties(),
                 message.body());
-        var placement = new Placement(
+        var placement = new MessagePlacement(
                 message.queueOffset(), message.physicalOffset(), message.storeTimestamp(), message.storeHost());
         var copy = MemorySegment.ofArray(new byte[MessageCodec.size(draft, message.storeHost())]);
         MessageCodec.encode(copy, 0, draft, placement);

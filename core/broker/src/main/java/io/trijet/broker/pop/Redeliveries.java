@@ -91,7 +91,7 @@ final class Redeliveries {
         step.budget().spendItems(1);
         if (isOver && dead.isLast(group, delivery)) {
             step.budget().spendItems(delivery.count());
-            dead.bury(group, queue, delivery);
+            dead.deadLetter(group, queue, delivery);
             return true;
         }
         var stored = RetryQueues.stored(group, queue);

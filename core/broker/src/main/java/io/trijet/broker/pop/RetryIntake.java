@@ -70,7 +70,7 @@ final class RetryIntake {
         long from = from(group, queue);
         long end = parts.queues().maxOffset(queue);
         var sorter = new Sorter(queue, from);
-        long next = reader.read(queue, from, Math.min(end, from + Delivery.MOST), step.budget(), sorter);
+        long next = reader.read(queue, from, Math.min(end, from + Delivery.MAX), step.budget(), sorter);
         if (next == from) return Visit.IDLE;
         var change = new StateChange.Popped(List.of(new GroupOffset(group, queue, next)), sorter.deliveries(group));
         boolean isRecorded = parts.machine().propose(change, AppendListener.NOBODY);
@@ -82,7 +82,7 @@ final class RetryIntake {
         return Math.max(offsets.next(group, queue).orElse(0), parts.queues().minOffset(queue));
     }
 
-    /// Sorts up to `Delivery.MOST` messages of a retry queue by their original topic.
+    /// Sorts up to `Delivery.MAX` messages of a retry queue by their original topic.
     private final class Sorter implements PopReader.Visitor {
         private final QueueKey queue;
         private final long from;

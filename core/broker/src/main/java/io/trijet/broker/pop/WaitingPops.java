@@ -266,7 +266,7 @@ final class WaitingPops {
         var place = places.get(key);
         if (place == null) return;
         long leftMillis = dueMillis - parts.timers().clock().wallMillis();
-        long pauseMillis = Math.clamp(leftMillis, SHORTEST_PAUSE_MILLIS, PopRules.MOST_INVISIBLE_MILLIS);
+        long pauseMillis = Math.clamp(leftMillis, SHORTEST_PAUSE_MILLIS, PopRules.MAX_INVISIBLE_MILLIS);
         place.visibleAgain.atNanos(
                 context.clock().nanos() + Duration.ofMillis(pauseMillis).toNanos());
     }

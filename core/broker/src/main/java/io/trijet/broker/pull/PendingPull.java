@@ -81,8 +81,8 @@ final class PendingPull {
     }
 
     /// Whether its search may take another step: a filter looks at few messages in one.
-    boolean mayGoOn(int mostScanned) {
-        return rules.filter().isPresent() && scanFrom - pull.queueOffset() < mostScanned;
+    boolean mayGoOn(int maxScanned) {
+        return rules.filter().isPresent() && scanFrom - pull.queueOffset() < maxScanned;
     }
 
     /// Whether the consumer's routes name this node as the leader: only then does the official client commit its

@@ -20,7 +20,7 @@ sealed interface PullAdmission {
     /// `filter`: of a subscription by SQL.
     record Admitted(Subscription subscription, Optional<SqlFilter> filter) implements PullAdmission {}
 
-    record Refused(int code, String why) implements PullAdmission {}
+    record Rejected(int code, String why) implements PullAdmission {}
 
     /// Broker's knowledge of the topic and the group: null where the topic or the group does not exist,
     /// where no member is connected, and where the members do not want the topic.
@@ -32,20 +32,20 @@ sealed interface PullAdmission {
 
     static PullAdmission judge(Request.Pull pull, Known known) {
         if (known.group == null) {
-            return new Refused(
+            return new Rejected(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pull.group());
         }
         if (!known.group.consumeEnabled()) {
-            return new Refused(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pull.group());
+            return new Rejected(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pull.group());
         }
         if (known.topic == null) {
-            return new Refused(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pull.topic());
+            return new Rejected(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pull.topic());
         }
         if (!Permission.isReadable(known.topic.permission())) {
-            return new Refused(ResponseCode.NO_PERMISSION, "topic " + pull.topic() + " is not readable");
+            return new Rejected(ResponseCode.NO_PERMISSION, "topic " + pull.topic() + " is not readable");
         }
         if (pull.queueId() < 0 || pull.queueId() >= known.topic.readQueues()) {
-            return new Refused(
+            return new Rejected(
                     ResponseCode.INVALID_PARAMETER,
                     "queue " + pull.queueId() + " of topic " + pull.topic() + " does not exist: it has "
                             + known.topic.readQueues());
@@ -59,28 +59,31 @@ sealed interface PullAdmission {
         return filtered(wanted, ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
-    private static PullAdmission filtered(Subscription subscription, int refusal) {
+    private static PullAdmission filtered(Subscription subscription, int rejection) {
         if (subscription.isTagExpression()) return new Admitted(subscription, Optional.empty());
         return switch (SqlFilter.of(subscription)) {
             case SqlFilter.Parsed.Good(var filter) -> new Admitted(subscription, Optional.of(filter));
-            case SqlFilter.Parsed.Bad(var why) -> new Refused(refusal, why);
+            case SqlFilter.Parsed.Bad(var why) -> new Rejected(rejection, why);
         };
     }
 
     private static PullAdmission ofGroup(Request.Pull pull, Known known) {
         if (known.membership == null || known.subscription == null) {
-            return new Refused(
+            return new Rejected(
                     ResponseCode.SUBSCRIPTION_NOT_EXIST,
-                    "no heartbeat has registered a subscription of group " + pull.group() + " to topic " + pull.topic());
+                    "no heartbeat has registered a subscription of group " + pull.group() + " to topic "
+                            + pull.topic());
         }
         boolean broadcast = known.membership.model() == MessageModel.BROADCASTING;
         if (broadcast && known.group != null && !known.group.broadcastEnabled()) {
-            return new Refused(ResponseCode.NO_PERMISSION, "broadcast consumption is disabled for group " + pull.group());
+            return new Rejected(
+                    ResponseCode.NO_PERMISSION, "broadcast consumption is disabled for group " + pull.group());
         }
         if (known.subscription.version() < pull.subscriptionVersion()) {
-            return new Refused(
+            return new Rejected(
                     ResponseCode.SUBSCRIPTION_NOT_LATEST,
-                    "the heartbeat with subscription version " + pull.subscriptionVersion() + " has not arrived yet; the known version is " + known.subscription.version());
+                    "the heartbeat with subscription version " + pull.subscriptionVersion()
+                            + " has not arrived yet; the known version is " + known.subscription.version());
         }
         return filtered(known.subscription, ResponseCode.FILTER_DATA_NOT_EXIST);
     }

@@ -55,7 +55,7 @@ public final class PullHandler implements Feature {
     /// What a waiting pull holds besides its texts.
     private static final int WAITING_BYTES = 512;
     /// Waiting pulls that are looked at, or answered, before the lane does its other work.
-    static final int MOST_AT_ONCE = 500;
+    static final int MAX_AT_ONCE = 500;
 
     /// Parts of the shard that messages are read from.
     public record Messages(
@@ -163,9 +163,9 @@ public final class PullHandler implements Feature {
     private void judge(Request.Pull pull, Exchange exchange) {
         var known = known(pull);
         switch (PullAdmission.judge(pull, known)) {
-            case PullAdmission.Refused(int code, var why) -> {
+            case PullAdmission.Rejected(int code, var why) -> {
                 meter.add(BrokerMetric.PULLS_REFUSED, 1);
-                exchange.refuse(code, why);
+                exchange.reject(code, why);
             }
             case PullAdmission.Admitted admitted -> {
                 var pulling = new PendingPull(
@@ -224,8 +224,8 @@ public final class PullHandler implements Feature {
 
     private long deadline(Request.Pull pull, Exchange exchange) {
         boolean mayWait = PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
-        long wished = mayWait ? Math.max(0, pull.suspendMillis()) : 0;
-        long held = Math.min(wished * 1_000_000, exchange.request().mostHoldNanos(maxHoldNanos));
+        long requested = mayWait ? Math.max(0, pull.suspendMillis()) : 0;
+        long held = Math.min(requested * 1_000_000, exchange.request().maxHoldNanos(maxHoldNanos));
         return held == 0 ? clock.nanos() : later(held);
     }
 
@@ -279,7 +279,7 @@ public final class PullHandler implements Feature {
     private void awaitArchive(PendingPull pulling) {
         var why = answers.archived();
         if (why.isOnItsWay()) park(pulling, Math.max(later(DETOUR_NANOS), pulling.deadlineNanos));
-        else pulling.exchange.refuse(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
+        else pulling.exchange.reject(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
     }
 
     /// A pull that was meant for the leader waits only briefly once another node is the leader, because this log
@@ -306,9 +306,12 @@ public final class PullHandler implements Feature {
             setAlarm();
         } else {
             meter.add(BrokerMetric.PULLS_TOO_MANY, 1);
-            pulling.exchange.refuse(
+            pulling.exchange.reject(
                     ResponseCode.POLLING_FULL,
-                    "too many pulls are waiting on this node: max-waiting-pulls = " + limits.count(Limit.MAX_WAITING_PULLS) + ", max-waiting-pulls-per-connection = " + limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION) + ", max-waiting-pull-bytes = " + limits.get(Limit.MAX_WAITING_PULL_BYTES));
+                    "too many pulls are waiting on this node: max-waiting-pulls = "
+                            + limits.count(Limit.MAX_WAITING_PULLS) + ", max-waiting-pulls-per-connection = "
+                            + limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION) + ", max-waiting-pull-bytes = "
+                            + limits.get(Limit.MAX_WAITING_PULL_BYTES));
         }
     }
 
@@ -329,7 +332,7 @@ public final class PullHandler implements Feature {
 
     /// So many waiting pulls at a time that the lane's other work goes on: all may wait at one queue.
     private void lookAtWoken() {
-        int left = MOST_AT_ONCE;
+        int left = MAX_AT_ONCE;
         while (left > 0 && !woken.isEmpty()) {
             var next = woken.firstEntry();
             var waiters = waiting.takeAt(next.getKey(), next.getValue(), left);
@@ -349,7 +352,7 @@ public final class PullHandler implements Feature {
     /// What is due and not answered yet is answered with the next alarm, which is due at once.
     private void expire() {
         alarm = null;
-        for (var waiter : waiting.takeDue(clock.nanos(), MOST_AT_ONCE))
+        for (var waiter : waiting.takeDue(clock.nanos(), MAX_AT_ONCE))
             waiter.pull().exchange.guard(() -> answers.nothing(waiter.pull()));
         setAlarm();
     }

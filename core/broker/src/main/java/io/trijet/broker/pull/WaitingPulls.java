@@ -73,12 +73,12 @@ public final class WaitingPulls<K, P> {
         return parkedSoFar;
     }
 
-    /// Takes out those that wait here since before `mark`, in the order they came, at most `most` of
+    /// Takes out those that wait here since before `mark`, in the order they came, at most `max` of
     /// them.
-    public List<Waiting<K, P>> takeAt(K place, long mark, int most) {
+    public List<Waiting<K, P>> takeAt(K place, long mark, int max) {
         var tickets = byPlace.getOrDefault(place, Set.of()).stream()
                 .takeWhile(ticket -> ticket.number < mark)
-                .limit(most)
+                .limit(max)
                 .toList();
         return take(tickets);
     }
@@ -88,10 +88,10 @@ public final class WaitingPulls<K, P> {
         return take(List.copyOf(byConnection.getOrDefault(connection, Set.of())));
     }
 
-    /// Takes out those whose time is over, earliest deadline first, at most `most` of them.
-    public List<Waiting<K, P>> takeDue(long nowNanos, int most) {
+    /// Takes out those whose time is over, earliest deadline first, at most `max` of them.
+    public List<Waiting<K, P>> takeDue(long nowNanos, int max) {
         var due = new ArrayList<Waiting<K, P>>();
-        while (due.size() < most && !byDeadline.isEmpty() && byDeadline.firstKey().deadlineNanos - nowNanos <= 0) {
+        while (due.size() < max && !byDeadline.isEmpty() && byDeadline.firstKey().deadlineNanos - nowNanos <= 0) {
             due.add(remove(byDeadline.firstKey()));
         }
         return due;

@@ -5,7 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.shard.request.ArrivedRequest;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -32,13 +32,13 @@ public final class PendingRequests {
         }
     }
 
-    private final PendingRoom room;
+    private final PendingRequestLimit room;
     private final Lane lane;
     private final Clock clock;
     private final Set<Parked> parked = new LinkedHashSet<>();
     private final Set<Connection> watched = new HashSet<>();
 
-    public PendingRequests(PendingRoom room, Lane lane, Clock clock) {
+    public PendingRequests(PendingRequestLimit room, Lane lane, Clock clock) {
         this.room = room;
         this.lane = lane;
         this.clock = clock;

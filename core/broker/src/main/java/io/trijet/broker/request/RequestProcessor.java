@@ -21,7 +21,7 @@ import io.trijet.shard.forward.OneWayRequests;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.request.ResponseWriter;
@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 public final class RequestProcessor {
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
-    public record Elsewhere(Forwarder forwarder, FailureDetector detector, PendingRoom parked) {}
+    public record Elsewhere(Forwarder forwarder, FailureDetector detector, PendingRequestLimit parked) {}
 
     private final ShardContext context;
     private final ShardLeadership leadership;
@@ -91,7 +91,7 @@ public final class RequestProcessor {
         var own = request.own();
         if (context.lane().offer(() -> serve(own)) || request.isOneWay()) return;
         meter.add(BrokerMetric.REQUESTS_BUSY, 1);
-        request.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] the broker is busy; try again");
+        request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] the broker is busy; try again");
     }
 
     /// What a client answers to a question of this node. Any thread.
@@ -164,8 +164,8 @@ public final class RequestProcessor {
 
     private void dispatch(Exchange exchange) {
         var request = exchange.request();
-        var refusal = handlers.refusal(request);
-        if (refusal.isPresent()) exchange.answer(refusal.get());
+        var rejection = handlers.rejection(request);
+        if (rejection.isPresent()) exchange.answer(rejection.get());
         else handlers.handle(request.content(), exchange);
     }
 
@@ -176,10 +176,11 @@ public final class RequestProcessor {
     /// The request has had no effect. If the node is shutting down, the client is redirected while the node is
     /// still up, because closing the connection would fail its other pending calls.
     private void turnAway(ArrivedRequest request) {
-        boolean isTold = isLeaving && !request.isForwarded() && request.format().knowsGoAway();
-        if (isTold) {
+        boolean isReported =
+                isLeaving && !request.isForwarded() && request.format().knowsGoAway();
+        if (isReported) {
             meter.add(BrokerMetric.CLIENTS_SENT_AWAY, 1);
-            request.refuse(ResponseCode.GO_AWAY, "the node is shutting down; use another node");
+            request.reject(ResponseCode.GO_AWAY, "the node is shutting down; use another node");
         } else {
             meter.add(BrokerMetric.REQUESTS_TOO_EARLY, 1);
             request.giveBack(isLeaving ? "the node is shutting down" : "the node is not ready to serve");
@@ -208,7 +209,7 @@ public final class RequestProcessor {
     private void serveWithoutLeader(ArrivedRequest request) {
         boolean isElected = context.config().electsLeaders();
         if (isElected && request.command().by() == By.PRESENT_LEADER)
-            request.refuse(ResponseCode.SYSTEM_ERROR, "there is currently no leader: retry shortly");
+            request.reject(ResponseCode.SYSTEM_ERROR, "there is currently no leader: retry shortly");
         else if (isElected && (!isLeaving || awaitsSuccessor(request))) park(request);
         else if (isServing.getAsBoolean()) serveHere(request);
         else turnAway(request);
@@ -264,7 +265,7 @@ public final class RequestProcessor {
 
     private void hasParked(boolean parked, ArrivedRequest request) {
         meter.add(parked ? BrokerMetric.REQUESTS_PARKED : BrokerMetric.REQUESTS_NOT_PARKED, 1);
-        if (!parked && !request.isOneWay()) request.connection().close(elsewhere.parked.refusal());
+        if (!parked && !request.isOneWay()) request.connection().close(elsewhere.parked.rejection());
     }
 
     /// The member is reachable: resumes the requests that wait to be forwarded to it.
@@ -274,7 +275,7 @@ public final class RequestProcessor {
 
     /// The safe end has advanced: resumes the requests that waited for the start of the term.
     public void progressed() {
-        leadership.answerQuestions();
+        leadership.completeChecks();
         if (pendingRequests.count() > 0 && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 

@@ -72,12 +72,12 @@ public final class SendBackHandler implements Feature {
     private void sendBack(Request.SendBack request, Exchange exchange) {
         var group = groups.find(request.group());
         if (group == null) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
             return;
         }
         if (!sources.leadership.isHere()) {
-            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, sources.leadership.refusal());
+            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, sources.leadership.rejection());
             return;
         }
         if (group.retryQueues() == 0) {
@@ -85,7 +85,7 @@ public final class SendBackHandler implements Feature {
             return;
         }
         switch (sources.finder.find(request, exchange.request())) {
-            case Found.Refused(var answer) -> exchange.answer(answer);
+            case Found.Rejected(var answer) -> exchange.answer(answer);
             case Found.Message(var bytes) -> {
                 var message = MessageCodec.decode(bytes, 0);
                 sends.sendBack(RetryRules.resend(message, request), message.bornHost(), exchange);

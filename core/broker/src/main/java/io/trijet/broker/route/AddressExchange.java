@@ -28,7 +28,7 @@ public final class AddressExchange implements Feature {
     static final String CHANNEL = "client addresses";
 
     private static final long AGAIN_NANOS = 500_000_000L;
-    private static final int MOST_QUESTIONS = 10;
+    private static final int MAX_REQUESTS = 10;
 
     private final ShardContext context;
     private final ClientAddresses addresses;
@@ -57,7 +57,7 @@ public final class AddressExchange implements Feature {
 
     @Override
     public void shardAdded() {
-        addresses.tell(context.config().self(), context.config().shardAddresses());
+        addresses.report(context.config().self(), context.config().shardAddresses());
         connected.forEach(this::askAnew);
     }
 
@@ -78,9 +78,9 @@ public final class AddressExchange implements Feature {
     private void ask(NodeId member) {
         var count = asked.get(member);
         if (count == null) return;
-        if (count == MOST_QUESTIONS) {
+        if (count == MAX_REQUESTS) {
             asked.remove(member);
-            addresses.tell(member, List.of());
+            addresses.report(member, List.of());
             return;
         }
         asked.put(member, count + 1);
@@ -88,10 +88,10 @@ public final class AddressExchange implements Feature {
         context.after(AGAIN_NANOS, () -> ask(member));
     }
 
-    private void send(NodeId member, boolean isQuestion) {
+    private void send(NodeId member, boolean isRequest) {
         var own = context.config().shardAddresses();
         var message = new AddressMessage(
-                isQuestion, own.isEmpty() ? List.of(context.config().own().broker()) : own, advertised);
+                isRequest, own.isEmpty() ? List.of(context.config().own().broker()) : own, advertised);
         network.send(member, CHANNEL, message.encode(), MemorySegment.NULL);
     }
 
@@ -104,9 +104,9 @@ public final class AddressExchange implements Feature {
                 return;
             }
             asked.remove(from);
-            addresses.tell(from, news.get().addresses());
+            addresses.report(from, news.get().addresses());
             news.get().grpc().ifPresent(address -> grpc.report(from, address));
-            if (news.get().isQuestion()) send(from, false);
+            if (news.get().isRequest()) send(from, false);
         }
 
         /// It may be another process than before, and of another version.

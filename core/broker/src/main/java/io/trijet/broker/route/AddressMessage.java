@@ -14,7 +14,7 @@ import java.util.Optional;
 ///
 /// UTF-8 text: `1` for a request or `0`, then a space and `host:port` for each shard. From feature level 4 on,
 /// `grpc=host:port` follows if the member has a gRPC port.
-record AddressMessage(boolean isQuestion, List<Address> addresses, Optional<Address> grpc) {
+record AddressMessage(boolean isRequest, List<Address> addresses, Optional<Address> grpc) {
     private static final String GRPC = "grpc=";
     private static final int LONGEST = 16_384;
 
@@ -23,7 +23,7 @@ record AddressMessage(boolean isQuestion, List<Address> addresses, Optional<Addr
     }
 
     MemorySegment encode() {
-        var text = new StringBuilder(isQuestion ? "1" : "0");
+        var text = new StringBuilder(isRequest ? "1" : "0");
         for (var address : addresses) text.append(' ').append(address);
         grpc.ifPresent(address -> text.append(' ').append(GRPC).append(address));
         return MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.UTF_8));
@@ -33,8 +33,8 @@ record AddressMessage(boolean isQuestion, List<Address> addresses, Optional<Addr
     static Optional<AddressMessage> decode(MemorySegment message) {
         if (message.byteSize() > LONGEST) return Optional.empty();
         var words = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).split(" ", -1);
-        boolean isQuestion = words[0].equals("1");
-        if (!isQuestion && !words[0].equals("0")) return Optional.empty();
+        boolean isRequest = words[0].equals("1");
+        if (!isRequest && !words[0].equals("0")) return Optional.empty();
         var addresses = new ArrayList<Address>();
         Optional<Address> grpc = Optional.empty();
         try {
@@ -45,6 +45,6 @@ record AddressMessage(boolean isQuestion, List<Address> addresses, Optional<Addr
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
-        return Optional.of(new AddressMessage(isQuestion, addresses, grpc));
+        return Optional.of(new AddressMessage(isRequest, addresses, grpc));
     }
 }

@@ -57,9 +57,11 @@ final class ClosedBrokers {
         boolean isLast = brokers.contains(broker)
                 && brokers.stream().allMatch(name -> name.equals(broker) || names().contains(name));
         if (isLast) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.NO_PERMISSION,
-                    "broker name " + broker + " is the only one that producers can send to. To stop a node, first transfer" + " its leadership: trijet node drain NODE; to close a topic: updateTopicPerm");
+                    "broker name " + broker
+                            + " is the only one that producers can send to. To stop a node, first transfer"
+                            + " its leadership: trijet node drain NODE; to close a topic: updateTopicPerm");
             return;
         }
         change(broker, "wipeTopicCount", new StateChange.KeyValuePut(NAMESPACE, broker, "closed"), exchange);

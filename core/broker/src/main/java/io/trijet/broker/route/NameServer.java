@@ -20,7 +20,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.route.ClientAddresses;
 import io.trijet.shard.route.KnownLeaders;
@@ -58,7 +58,7 @@ public final class NameServer implements Feature {
             KnownLeaders known,
             ClientAddresses addresses,
             ForeignBrokers foreign,
-            PendingRoom parked) {}
+            PendingRequestLimit parked) {}
 
     private final ShardContext context;
     private final StateMachine machine;
@@ -114,7 +114,7 @@ public final class NameServer implements Feature {
         boolean isNowhere = onEach.isEmpty() && elsewhere.isEmpty();
         if (isNowhere && Names.isRetryTopic(request.topic())) onEach = retryTopicToBe(request.topic());
         if (onEach.isEmpty() && elsewhere.isEmpty()) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.TOPIC_NOT_EXIST,
                     "No topic route info in name server for the topic: " + request.topic());
             return;
@@ -175,17 +175,20 @@ public final class NameServer implements Feature {
                 || request.key().length() > MAX_KEY_CHARS
                 || request.value().length() > MAX_VALUE_CHARS;
         if (isTooLong) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.INVALID_PARAMETER,
-                    "a namespace and a key can have at most " + MAX_KEY_CHARS + " characters, and a value " + MAX_VALUE_CHARS);
+                    "a namespace and a key can have at most " + MAX_KEY_CHARS + " characters, and a value "
+                            + MAX_VALUE_CHARS);
             return;
         }
         if (isReserved(request.namespace(), exchange)) return;
         var now = machine.state();
         boolean isNew = !now.keyValues(request.namespace()).containsKey(request.key());
-        int most = context.config().limits().count(Limit.MAX_KEY_VALUES);
-        if (isNew && now.keyValueCount() - now.keyValues(FifoQueues.NAMESPACE).size() >= most) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the maximum of " + most + " key-value entries is reached: max-key-values");
+        int max = context.config().limits().count(Limit.MAX_KEY_VALUES);
+        if (isNew && now.keyValueCount() - now.keyValues(FifoQueues.NAMESPACE).size() >= max) {
+            exchange.reject(
+                    ResponseCode.SYSTEM_ERROR,
+                    "the maximum of " + max + " key-value entries is reached: max-key-values");
             return;
         }
         var change = new StateChange.KeyValuePut(request.namespace(), request.key(), request.value());
@@ -196,13 +199,13 @@ public final class NameServer implements Feature {
     private static boolean isReserved(String namespace, Exchange exchange) {
         var owner = RESERVED_NAMESPACES.get(namespace);
         if (owner != null)
-            exchange.refuse(ResponseCode.NO_PERMISSION, "namespace " + namespace + " can be changed only by " + owner);
+            exchange.reject(ResponseCode.NO_PERMISSION, "namespace " + namespace + " can be changed only by " + owner);
         return owner != null;
     }
 
     private void getKeyValue(CatalogRequest.GetKeyValue request, Exchange exchange) {
         var value = machine.state().keyValues(request.namespace()).get(request.key());
-        if (value == null) refuseUnknown(request.namespace() + "/" + request.key(), exchange);
+        if (value == null) rejectUnknown(request.namespace() + "/" + request.key(), exchange);
         else exchange.answer(Response.ok(Fields.of("value", value)));
     }
 
@@ -214,12 +217,12 @@ public final class NameServer implements Feature {
 
     private void keyValues(CatalogRequest.KeyValuesOfNamespace request, Exchange exchange) {
         var pairs = machine.state().keyValues(request.namespace());
-        if (pairs.isEmpty()) refuseUnknown(request.namespace(), exchange);
+        if (pairs.isEmpty()) rejectUnknown(request.namespace(), exchange);
         else exchange.answer(Response.ok(new KvTable(pairs).encode()));
     }
 
-    private static void refuseUnknown(String what, Exchange exchange) {
-        exchange.refuse(ResponseCode.QUERY_NOT_FOUND, "no key-value entry for " + what);
+    private static void rejectUnknown(String what, Exchange exchange) {
+        exchange.reject(ResponseCode.QUERY_NOT_FOUND, "no key-value entry for " + what);
     }
 
     private void settings(Exchange exchange) {

@@ -6,7 +6,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the first shard's lane. In modes without elections no request is held. Bounded by the node's capacity for
 /// parked requests; a request beyond it gets an immediate response.
 final class PendingRouteRequests {
-    private record Question(Exchange exchange, Runnable answer) {}
+    private record Waiting(Exchange exchange, Runnable answer) {}
 
     private final ShardContext context;
-    private final PendingRoom parked;
+    private final PendingRequestLimit parked;
     private final BrokerRoutes routes;
     private final long holdNanos;
-    private List<Question> held = new ArrayList<>();
+    private List<Waiting> held = new ArrayList<>();
     private Lane.@Nullable Timer alarm;
 
-    PendingRouteRequests(ShardContext context, ShardLeaders leads, PendingRoom parked, BrokerRoutes routes) {
+    PendingRouteRequests(ShardContext context, ShardLeaders leads, PendingRequestLimit parked, BrokerRoutes routes) {
         this.context = context;
         this.parked = parked;
         this.routes = routes;
@@ -42,7 +42,7 @@ final class PendingRouteRequests {
             answer.run();
             return;
         }
-        held.add(new Question(exchange, answer));
+        held.add(new Waiting(exchange, answer));
         if (alarm == null) setAlarm();
     }
 
@@ -65,9 +65,9 @@ final class PendingRouteRequests {
         if (isSettled()) {
             var toAnswer = held;
             held = new ArrayList<>();
-            for (var question : toAnswer) {
+            for (var query : toAnswer) {
                 parked.give(0);
-                if (!question.exchange.isAnswered()) question.answer.run();
+                if (!query.exchange.isAnswered()) query.answer.run();
             }
         } else if (alarm == null) {
             setAlarm();

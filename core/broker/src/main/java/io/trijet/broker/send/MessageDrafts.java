@@ -107,7 +107,8 @@ final class MessageDrafts {
         int bytes = message.properties().encodedBytes();
         if (bytes <= MessageProperties.MAX_BYTES) return message;
         throw new IllegalMessageException(new SendRules.Illegal(
-                RefusedSends.Reason.TOO_LARGE,
-                "the properties have " + bytes + " bytes including the broker's own; at most " + MessageProperties.MAX_BYTES + " can be stored"));
+                RejectedSends.Reason.TOO_LARGE,
+                "the properties have " + bytes + " bytes including the broker's own; at most "
+                        + MessageProperties.MAX_BYTES + " can be stored"));
     }
 }

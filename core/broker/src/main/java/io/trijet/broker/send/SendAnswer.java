@@ -34,7 +34,7 @@ final class SendAnswer implements AppendListener {
     }
 
     @Override
-    public void told(AppendOutcome outcome) {
+    public void reported(AppendOutcome outcome) {
         switch (outcome) {
             case SAFE -> answer(ResponseCode.SUCCESS, null);
             case NO_REPLICA ->

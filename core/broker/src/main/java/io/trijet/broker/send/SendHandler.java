@@ -71,7 +71,7 @@ public final class SendHandler implements Feature {
     private final Limits limits;
     private final TrafficCounters traffic;
     private final Meter meter;
-    private final RefusedSends refused;
+    private final RejectedSends rejected;
     private final Timers timers;
     private final Predicate<String> isConsumedInOrder;
     private final FeatureLevel level;
@@ -115,7 +115,7 @@ public final class SendHandler implements Feature {
         limits = config.settings().protocol();
         traffic = parts.traffic;
         meter = context.meter();
-        refused = new RefusedSends(meter);
+        rejected = new RejectedSends(meter);
         timers = parts.timers;
         messages = new MessageDrafts(brokerProperties, limits, timers.clock());
         level = parts.level;
@@ -128,16 +128,16 @@ public final class SendHandler implements Feature {
 
     @Override
     public void describe(NodeView.Builder view) {
-        refused.describe(view);
+        rejected.describe(view);
     }
 
     /// Why no send is taken now, or null.
-    private @Nullable String refusal() {
-        if (!parts.leadership.isHere()) return parts.leadership.refusal();
-        var full = parts.housekeeping.refusal(0);
+    private @Nullable String rejection() {
+        if (!parts.leadership.isHere()) return parts.leadership.rejection();
+        var full = parts.housekeeping.rejection(0);
         return full != null || !parts.site.needsTwoZones() || parts.leadership.waivesZones()
                 ? full
-                : parts.site.refusal(context::isKeptBy).orElse(null);
+                : parts.site.rejection(context::isKeptBy).orElse(null);
     }
 
     /// Takes a message that a consumer could not process, as a send to the retry topic of its group.
@@ -147,7 +147,7 @@ public final class SendHandler implements Feature {
 
     private void take(Arrival arrival) {
         switch (SendRules.decide(arrival.send, factsFor(arrival))) {
-            case Decision.Refuse(int code, var why, var reason) -> refuse(arrival, code, why, reason);
+            case Decision.Reject(int code, var why, var reason) -> reject(arrival, code, why, reason);
             case Decision.Accept accept when accept.isNew() && !maker.isHere() -> makeTopic(arrival, accept.topic());
             case Decision.Accept accept -> accept(arrival, accept);
         }
@@ -170,7 +170,7 @@ public final class SendHandler implements Feature {
                 group != null && send.producerGroup().equals(Names.OPERATOR_PRODUCER) && !groups.exists(group);
         var settings = context.config().settings();
         return new SendRules.Facts(
-                refusal(),
+                rejection(),
                 topic,
                 topic == null ? topics.find(send.defaultTopic()) : null,
                 group == null || isToNobody ? null : groups.find(group),
@@ -183,14 +183,14 @@ public final class SendHandler implements Feature {
                 timers.limits(),
                 timers.index().pendingCount(),
                 settings.limits().count(Limit.MAX_DELAYED_MESSAGES),
-                level.refusal("delayed and transactional messages").orElse(null),
+                level.rejection("delayed and transactional messages").orElse(null),
                 timers.clock().wallMillis());
     }
 
     private void accept(Arrival arrival, Decision.Accept accept) {
         var transactions = parts.transactions;
         if (SendRules.isHalf(arrival.send) && !transactions.hasRoom()) {
-            refuse(arrival, ResponseCode.SYSTEM_BUSY, transactions.refusal(), RefusedSends.Reason.TRANSACTIONAL);
+            reject(arrival, ResponseCode.SYSTEM_BUSY, transactions.rejection(), RejectedSends.Reason.TRANSACTIONAL);
             return;
         }
         int queueId = accept.queueId() < 0 ? nextTurn(accept.topic()) : accept.queueId();
@@ -199,31 +199,31 @@ public final class SendHandler implements Feature {
         try {
             append(arrival, accept, queueId, messages.of(arrival.send, bornHost, accept, queueId));
         } catch (MessageDrafts.IllegalMessageException e) {
-            refuse(
+            reject(
                     arrival,
                     ResponseCode.MESSAGE_ILLEGAL,
                     e.illegal().why(),
                     e.illegal().reason());
         } catch (MalformedMessageException e) {
             var why = String.valueOf(e.getMessage());
-            refuse(arrival, ResponseCode.MESSAGE_ILLEGAL, why, RefusedSends.Reason.OTHER);
+            reject(arrival, ResponseCode.MESSAGE_ILLEGAL, why, RejectedSends.Reason.OTHER);
         }
     }
 
     private void append(Arrival arrival, Decision.Accept accept, int queueId, List<MessageDraft> drafts) {
         long bytes = writer.payloadBytes(drafts);
         if (bytes > writer.maxPayloadBytes()) {
-            refuse(
+            reject(
                     arrival,
                     ResponseCode.MESSAGE_ILLEGAL,
                     "the send needs " + bytes + " bytes in the log; the maximum is " + writer.maxPayloadBytes(),
-                    RefusedSends.Reason.TOO_LARGE);
+                    RejectedSends.Reason.TOO_LARGE);
             return;
         }
-        var full = writer.refusal((int) bytes);
+        var full = writer.rejection((int) bytes);
         if (full != null) {
-            if (!arrival.isSentBack()) refused.addFull(arrival.isOneWay());
-            arrival.exchange.refuse(full.code(), full.remark());
+            if (!arrival.isSentBack()) rejected.addFull(arrival.isOneWay());
+            arrival.exchange.reject(full.code(), full.remark());
             return;
         }
         if (accept.isNew()) {
@@ -231,7 +231,7 @@ public final class SendHandler implements Feature {
             meter.add(BrokerMetric.TOPICS_CREATED_BY_SENDS, 1);
         }
         var queue = new QueueKey(drafts.getFirst().topic(), drafts.getFirst().queueId());
-        writer.appendTelling(queue, drafts, (int) bytes, stored -> {
+        writer.appendReporting(queue, drafts, (int) bytes, stored -> {
             var answer = arrival.isSentBack()
                     ? sentBackAnswer(arrival.exchange)
                     : answer(arrival.exchange, accept, queueId, drafts, stored);
@@ -245,7 +245,9 @@ public final class SendHandler implements Feature {
     /// the commit, and the original message is redelivered.
     private static AppendListener sentBackAnswer(Exchange exchange) {
         return outcome -> exchange.endStored(
-                outcome, "leadership was lost while a message was being sent back", () -> exchange.answer(Response.ok()));
+                outcome,
+                "leadership was lost while a message was being sent back",
+                () -> exchange.answer(Response.ok()));
     }
 
     private AppendListener answer(
@@ -301,8 +303,8 @@ public final class SendHandler implements Feature {
         return turn % topic.writeQueues();
     }
 
-    private void refuse(Arrival arrival, int code, String why, RefusedSends.Reason reason) {
-        if (!arrival.isSentBack()) refused.add(reason, arrival.isOneWay());
-        arrival.exchange.refuse(code, why);
+    private void reject(Arrival arrival, int code, String why, RejectedSends.Reason reason) {
+        if (!arrival.isSentBack()) rejected.add(reason, arrival.isOneWay());
+        arrival.exchange.reject(code, why);
     }
 }

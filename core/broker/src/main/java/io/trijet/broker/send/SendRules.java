@@ -34,11 +34,11 @@ public final class SendRules {
 
     private SendRules() {}
 
-    /// The broker's state when the request arrives. `refusal` is why all sends are currently rejected (not the
+    /// The broker's state when the request arrives. `rejection` is why all sends are currently rejected (not the
     /// leader, disk full); null if they are accepted. `tooNew` is why messages that version 0.1.0 does not support
     /// (delayed, transactional) are rejected; null if they are accepted.
     public record Facts(
-            @Nullable String refusal,
+            @Nullable String rejection,
             @Nullable TopicConfig topic,
             @Nullable TopicConfig template,
             @Nullable GroupConfig retryGroup,
@@ -55,14 +55,14 @@ public final class SendRules {
             long nowMillis) {}
 
     /// Fault of a message itself.
-    record Illegal(RefusedSends.Reason reason, String why) {}
+    record Illegal(RejectedSends.Reason reason, String why) {}
 
     /// Decision about a send.
     public sealed interface Decision {
         /// Nothing is stored; `why` is shown to the user.
-        record Refuse(int code, String why, RefusedSends.Reason reason) implements Decision {
-            Refuse(int code, String why) {
-                this(code, why, RefusedSends.Reason.OTHER);
+        record Reject(int code, String why, RejectedSends.Reason reason) implements Decision {
+            Reject(int code, String why) {
+                this(code, why, RejectedSends.Reason.OTHER);
             }
         }
 
@@ -80,11 +80,12 @@ public final class SendRules {
     }
 
     public static Decision decide(Request.Send send, Facts facts) {
-        if (facts.refusal() != null) return new Decision.Refuse(ResponseCode.SERVICE_NOT_AVAILABLE, facts.refusal());
+        if (facts.rejection() != null)
+            return new Decision.Reject(ResponseCode.SERVICE_NOT_AVAILABLE, facts.rejection());
         var fault = NameRules.topicFault(send.topic(), facts.limits());
-        if (fault.isPresent()) return new Decision.Refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+        if (fault.isPresent()) return new Decision.Reject(ResponseCode.INVALID_PARAMETER, fault.get());
         if (Names.isForbiddenForProducers(send.topic())) {
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is a system topic; send to another topic");
         }
         boolean isRetry = Names.isRetryTopic(send.topic());
@@ -97,7 +98,7 @@ public final class SendRules {
         var template = facts.template();
         boolean inherits = template != null && Permission.isInherited(template.permission());
         if (template == null || !inherits || !facts.mayCreateTopics()) {
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.TOPIC_NOT_EXIST,
                     "topic " + send.topic() + " does not exist and is not created automatically; create it first");
         }
@@ -111,13 +112,13 @@ public final class SendRules {
     private static Decision retryTarget(Request.Send send, Facts facts) {
         var group = facts.retryGroup();
         if (group == null) {
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "no consumer group for retry topic " + send.topic());
         }
-        int most = send.maxReconsumeTimes().orElse(group.maxRetries());
+        int max = send.maxReconsumeTimes().orElse(group.maxRetries());
         // An ordered consumer has tried it as often as it may, and older ones do not say so.
         boolean isGivenUp = facts.isConsumedInOrder() && !send.producerGroup().equals(Names.OPERATOR_PRODUCER);
-        if (send.reconsumeTimes() > most || isGivenUp) return deadLetterTarget(group, facts);
+        if (send.reconsumeTimes() > max || isGivenUp) return deadLetterTarget(group, facts);
         if (facts.topic() != null) return new Decision.Accept(facts.topic(), false, send.queueId());
         var topic = TopicConfig.of(send.topic(), Math.max(1, group.retryQueues()), READ_WRITE);
         return newTopic(topic, send.queueId(), facts);
@@ -130,30 +131,30 @@ public final class SendRules {
 
     private static Decision newTopic(TopicConfig topic, int queueId, Facts facts) {
         if (facts.hasRoomForTopic()) return new Decision.Accept(topic, true, queueId);
-        return new Decision.Refuse(
+        return new Decision.Reject(
                 ResponseCode.SYSTEM_ERROR,
-                "topic " + topic.name() + " cannot be created: max-topics is reached; raise it, or delete unused topics");
+                "topic " + topic.name()
+                        + " cannot be created: max-topics is reached; raise it, or delete unused topics");
     }
 
     private static Decision checkTarget(Request.Send send, Decision.Accept accept, Facts facts, boolean isRetry) {
         var topic = accept.topic();
         if (!Permission.isWritable(topic.permission())) {
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.NO_PERMISSION,
                     "topic " + topic.name() + " has permission " + topic.permission() + ", which forbids sending");
         }
         int queues = Math.max(topic.writeQueues(), topic.readQueues());
         if (accept.queueId() >= queues) {
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.INVALID_PARAMETER,
                     "queue " + accept.queueId() + " of topic " + topic.name() + " does not exist: it has " + queues);
         }
         if (accept.queueId() < 0 && topic.writeQueues() == 0) {
-            return new Decision.Refuse(
-                    ResponseCode.NO_PERMISSION, "topic " + topic.name() + " has no writable queue");
+            return new Decision.Reject(ResponseCode.NO_PERMISSION, "topic " + topic.name() + " has no writable queue");
         }
         if (send.isBatch() && isRetry) {
-            return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be sent to a retry topic");
+            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be sent to a retry topic");
         }
         // A consumer gives back what it got, with what the broker added.
         if (isRetry) return schedule(send, accept, facts, true);
@@ -162,7 +163,7 @@ public final class SendRules {
         var illegal = illegalBody(send, facts.limits());
         if (illegal == null) illegal = illegalSize(properties, facts.limits());
         if (illegal == null && !isOrdinary) illegal = unsupported(properties);
-        if (illegal != null) return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, illegal.why, illegal.reason);
+        if (illegal != null) return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, illegal.why, illegal.reason);
         int queueId =
                 isOrdinary ? accept.queueId() : priorityQueue(properties, topic).orElse(accept.queueId());
         return schedule(send, new Decision.Accept(topic, accept.isNew(), queueId), facts, false);
@@ -195,31 +196,32 @@ public final class SendRules {
                     facts.nowMillis()));
         }
         if (facts.tooNew() != null && isHalf(send))
-            return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RefusedSends.Reason.TRANSACTIONAL);
+            return new Decision.Reject(
+                    ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RejectedSends.Reason.TRANSACTIONAL);
         if (!WaitingMessage.isAskedFor(send.properties())) return accept;
         var delay = Delay.of(send.properties(), facts.nowMillis());
         var fault = DelayRules.fault(delay, facts.delays(), facts.nowMillis());
         if (fault.isPresent())
-            return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, fault.get(), RefusedSends.Reason.DELAYED);
+            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, fault.get(), RejectedSends.Reason.DELAYED);
         if (delay.equals(Delay.NONE)) return accept;
         if (facts.tooNew() != null)
-            return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RefusedSends.Reason.DELAYED);
+            return new Decision.Reject(ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RejectedSends.Reason.DELAYED);
         if (isHalf(send))
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.MESSAGE_ILLEGAL,
                     "a message cannot be both transactional and delayed: send it without a delay",
-                    RefusedSends.Reason.TRANSACTIONAL);
+                    RejectedSends.Reason.TRANSACTIONAL);
         if (send.isBatch())
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.MESSAGE_ILLEGAL,
                     "a batch cannot be delayed: send its messages one by one",
-                    RefusedSends.Reason.DELAYED);
+                    RejectedSends.Reason.DELAYED);
         if (facts.delayedCount() >= facts.maxDelayed())
-            return new Decision.Refuse(
+            return new Decision.Reject(
                     ResponseCode.SYSTEM_ERROR,
                     facts.delayedCount() + " delayed messages are already pending: max-delayed-messages = "
                             + facts.maxDelayed(),
-                    RefusedSends.Reason.DELAYED);
+                    RejectedSends.Reason.DELAYED);
         return accept.at(DelayRules.schedule(delay, facts.delays(), facts.nowMillis()));
     }
 
@@ -228,7 +230,7 @@ public final class SendRules {
         if (bytes <= limits.bodyBytes()) return null;
         boolean isCompressed = (send.sysFlag() & MessageSysFlag.COMPRESSED) != 0;
         return new Illegal(
-                RefusedSends.Reason.TOO_LARGE,
+                RejectedSends.Reason.TOO_LARGE,
                 "the body has " + bytes + " bytes; at most " + limits.bodyBytes() + " are accepted"
                         + (isCompressed ? " (after compression by the client, which makes some bodies longer)" : ""));
     }
@@ -242,23 +244,23 @@ public final class SendRules {
         if (properties.containsAny(NOT_ORDINARY)) {
             if (priorityQueue(properties, batch.topic()).orElse(batch.queueId()) != batch.queueId())
                 return new Illegal(
-                        RefusedSends.Reason.PRIORITY,
+                        RejectedSends.Reason.PRIORITY,
                         "a batch is stored in one queue, which does not match this message's priority: send it alone");
             illegal = unsupported(properties);
             if (illegal != null) return illegal;
         }
         if (isTransactional(properties))
             return new Illegal(
-                    RefusedSends.Reason.TRANSACTIONAL, "a transactional message cannot be in a batch: send it alone");
+                    RejectedSends.Reason.TRANSACTIONAL, "a transactional message cannot be in a batch: send it alone");
         if (!WaitingMessage.isAskedFor(properties)) return null;
         if (Delay.of(properties, nowMillis).equals(Delay.NONE)) return null;
-        return new Illegal(RefusedSends.Reason.DELAYED, "a delayed message cannot be in a batch: send it alone");
+        return new Illegal(RejectedSends.Reason.DELAYED, "a delayed message cannot be in a batch: send it alone");
     }
 
     private static @Nullable Illegal illegalSize(MessageProperties properties, Limits limits) {
         if (properties.encodedBytes() <= limits.propertiesBytes()) return null;
         return new Illegal(
-                RefusedSends.Reason.TOO_LARGE,
+                RejectedSends.Reason.TOO_LARGE,
                 "the properties have " + properties.encodedBytes() + " bytes; at most " + limits.propertiesBytes()
                         + " are accepted");
     }
@@ -267,10 +269,10 @@ public final class SendRules {
     private static @Nullable Illegal unsupported(MessageProperties properties) {
         if (!properties.get(PropertyNames.LITE_TOPIC).orElse("").isBlank())
             return new Illegal(
-                    RefusedSends.Reason.LITE_TOPIC, "lite topics are not supported: send it to an ordinary topic");
+                    RejectedSends.Reason.LITE_TOPIC, "lite topics are not supported: send it to an ordinary topic");
         if (!properties.get(PropertyNames.MULTI_DISPATCH).orElse("").isBlank())
             return new Illegal(
-                    RefusedSends.Reason.LITE_TOPIC,
+                    RejectedSends.Reason.LITE_TOPIC,
                     "light queues (LMQ) are not supported: send it without the property "
                             + PropertyNames.MULTI_DISPATCH);
         return null;

@@ -2,7 +2,7 @@
 /// Sends: a request is validated, appended as one record, and acknowledged when the record is safe.
 ///
 /// Start with `SendHandler`. `SendRules` decides what is accepted and what is dead-lettered, `MessageDrafts` builds
-/// what is stored, and `RefusedSends` counts rejections. Nothing here depends on pulls or pops.
+/// what is stored, and `RejectedSends` counts rejections. Nothing here depends on pulls or pops.
 @NullMarked
 package io.trijet.broker.send;
 

@@ -76,10 +76,11 @@ final class SettingRules {
         var quotas = new TreeMap<String, String>();
         given.forEach((key, value) -> {
             var kind = QuotaKind.ofKey(key)
-                    .orElseThrow(() -> new IllegalArgumentException(scope + " has no setting '" + key + "'; valid settings: "
-                            + Arrays.stream(QuotaKind.values())
-                                    .map(QuotaKind::key)
-                                    .collect(Collectors.joining(", "))));
+                    .orElseThrow(
+                            () -> new IllegalArgumentException(scope + " has no setting '" + key + "'; valid settings: "
+                                    + Arrays.stream(QuotaKind.values())
+                                            .map(QuotaKind::key)
+                                            .collect(Collectors.joining(", "))));
             kind.faultFor(scope).ifPresent(why -> {
                 throw new IllegalArgumentException(why);
             });
@@ -130,14 +131,17 @@ final class SettingRules {
                 && key.length() <= MAX_KEY_CHARS
                 && key.chars().allMatch(c -> c > ' ' && c < 127 && c != '=');
         if (!isKey)
-            throw new IllegalArgumentException("a setting's key must have 1 to " + MAX_KEY_CHARS + " printable ASCII characters other than space and =, was '" + key + "'");
+            throw new IllegalArgumentException("a setting's key must have 1 to " + MAX_KEY_CHARS
+                    + " printable ASCII characters other than space and =, was '" + key + "'");
         if (value.length() > MAX_VALUE_CHARS)
-            throw new IllegalArgumentException("a setting's value can have at most " + MAX_VALUE_CHARS + " characters; that of " + key + " has " + value.length());
+            throw new IllegalArgumentException("a setting's value can have at most " + MAX_VALUE_CHARS
+                    + " characters; that of " + key + " has " + value.length());
     }
 
     private void checkCount(int count, int added) {
-        int most = config.limits().count(Limit.MAX_SETTINGS);
-        if (added > 0 && count + added > most)
-            throw new IllegalArgumentException("there are already " + count + " settings, and the maximum is " + most + ": max-settings; use a default such as user:* instead of individual settings");
+        int max = config.limits().count(Limit.MAX_SETTINGS);
+        if (added > 0 && count + added > max)
+            throw new IllegalArgumentException("there are already " + count + " settings, and the maximum is " + max
+                    + ": max-settings; use a default such as user:* instead of individual settings");
     }
 }

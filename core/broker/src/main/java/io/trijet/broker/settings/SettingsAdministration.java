@@ -67,9 +67,9 @@ public final class SettingsAdministration implements Feature {
                     .values(problems);
             if (problems.isEmpty())
                 change(SettingScope.CLUSTER, new SettingsChange(new TreeMap<>(values), List.of()), exchange);
-            else exchange.refuse(ResponseCode.INVALID_PARAMETER, String.join("; ", problems));
+            else exchange.reject(ResponseCode.INVALID_PARAMETER, String.join("; ", problems));
         } catch (IllegalArgumentException e) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
+            exchange.reject(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
         }
     }
 
@@ -83,7 +83,7 @@ public final class SettingsAdministration implements Feature {
             if (isNews) log(scope, change, exchange);
             else exchange.answer(Response.ok());
         } catch (IllegalArgumentException e) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
+            exchange.reject(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
         }
     }
 
@@ -96,7 +96,7 @@ public final class SettingsAdministration implements Feature {
                             checkLevel(SettingScope.parse(scope).orElseThrow(), values.keySet()));
             exchange.answer(Response.ok(checked.encode()));
         } catch (IllegalArgumentException e) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
+            exchange.reject(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
         }
     }
 
@@ -110,14 +110,14 @@ public final class SettingsAdministration implements Feature {
     }
 
     private void require(int needed, String what) {
-        level.refusal(needed, what).ifPresent(why -> {
+        level.rejection(needed, what).ifPresent(why -> {
             throw new IllegalArgumentException(why);
         });
     }
 
     private boolean isTooEarly(Exchange exchange) {
-        var tooEarly = level.refusal(FeatureLevel.SETTINGS, "dynamic settings");
-        tooEarly.ifPresent(why -> exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why));
+        var tooEarly = level.rejection(FeatureLevel.SETTINGS, "dynamic settings");
+        tooEarly.ifPresent(why -> exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why));
         return tooEarly.isPresent();
     }
 

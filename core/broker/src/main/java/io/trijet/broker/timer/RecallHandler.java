@@ -55,16 +55,16 @@ public final class RecallHandler implements Feature {
 
     private void recall(Request.RecallMessage request, Exchange exchange) {
         if (!timers.limits().recallMessages()) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "message recall is disabled: recall-messages = false");
+            exchange.reject(ResponseCode.NO_PERMISSION, "message recall is disabled: recall-messages = false");
             return;
         }
         if (!writer.knowsAll()) {
-            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
+            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
             return;
         }
         var handle = RecallHandle.decode(request.recallHandle());
         var fault = fault(request, handle);
-        if (fault.isPresent()) exchange.refuse(ResponseCode.ILLEGAL_OPERATION, fault.get());
+        if (fault.isPresent()) exchange.reject(ResponseCode.ILLEGAL_OPERATION, fault.get());
         else recall(handle.orElseThrow(), exchange);
     }
 
@@ -89,9 +89,9 @@ public final class RecallHandler implements Feature {
             for (var copy : copies) if (timers.index().take(copy.timer)) waiting.add(copy);
             if (!waiting.isEmpty()) recall(waiting, handle, exchange);
             else if (copies.isEmpty())
-                exchange.refuse(ResponseCode.ILLEGAL_OPERATION, "no such delayed message is pending");
+                exchange.reject(ResponseCode.ILLEGAL_OPERATION, "no such delayed message is pending");
             else if (copies.stream().anyMatch(copy -> timers.index().isTaken(copy.timer)))
-                exchange.refuse(
+                exchange.reject(
                         ResponseCode.SERVICE_NOT_AVAILABLE, "the message is being recalled or copied: try again");
             // Already recalled; the client is retrying because it missed the response.
             else answer(handle, exchange);
@@ -129,7 +129,7 @@ public final class RecallHandler implements Feature {
             var note = WaitingMessage.recalled(copy.message, copy.timer.position());
             if (!writer.append(note, i == copies.size() - 1 ? waiter : AppendListener.NOBODY)) {
                 for (var left : copies.subList(i, copies.size())) timers.index().giveBack(left.timer);
-                exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] nothing can be stored at the moment; try again");
+                exchange.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] nothing can be stored at the moment; try again");
                 return;
             }
         }

@@ -76,7 +76,7 @@ final class TimerWriter {
     /// False if nothing can be appended now. The listener is notified later.
     boolean append(MessageDraft message, AppendListener waiter) {
         int size = size(message);
-        if (writer.refusal(size) != null) return false;
+        if (writer.rejection(size) != null) return false;
         write(message, size, waiter);
         return true;
     }
@@ -110,7 +110,7 @@ final class TimerWriter {
             count--;
             bytes -= size;
             if (wasFull && !isFull()) whenRoom.run();
-            waiter.told(outcome);
+            waiter.reported(outcome);
         });
     }
 }

@@ -89,7 +89,7 @@ public final class TopicAdministration implements Feature {
         var scope = scope(exchange);
         var change = TopicRules.change(request.attributes());
         if (change.isEmpty()) {
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.INVALID_PARAMETER,
                     "attributes must have the form +name=value,-name; was '" + request.attributes() + "'");
             return;
@@ -113,9 +113,10 @@ public final class TopicAdministration implements Feature {
         without.removeAll(cluster.onEach(topic.name()).keySet());
         if (without.isEmpty()) exchange.answer(Response.ok());
         else if (fifo().isFifo(topic.name()))
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.TOPIC_NOT_EXIST,
-                    "FIFO topic " + topic.name() + " has no queues on " + String.join(", ", without) + ", and only an operator can add them");
+                    "FIFO topic " + topic.name() + " has no queues on " + String.join(", ", without)
+                            + ", and only an operator can add them");
         else put(List.of(topic), new BrokerScope(without, false), exchange);
     }
 
@@ -134,16 +135,16 @@ public final class TopicAdministration implements Feature {
                 var after = topic.withAttributes(Attributes.changed(before, topic.attributes()));
                 var fault = fault(after, before);
                 if (fault.isPresent()) {
-                    exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+                    exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
                     return;
                 }
                 each.put(broker, after);
             }
             changed.add(joined(each));
         }
-        int most = config.limits().count(Limit.MAX_TOPICS);
-        if (created > most) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "there would be " + created + " topics; max-topics is " + most);
+        int max = config.limits().count(Limit.MAX_TOPICS);
+        if (created > max) {
+            exchange.reject(ResponseCode.SYSTEM_ERROR, "there would be " + created + " topics; max-topics is " + max);
             return;
         }
         changes.make(fifo().guarded(List.of(new StateChange.TopicsPut(changed))), exchange, Response.ok());
@@ -166,7 +167,7 @@ public final class TopicAdministration implements Feature {
                 .or(() -> Attributes.OF_TOPIC.fault("topic " + topic.name(), attributesBefore, topic.attributes()))
                 .or(() -> retentionFault(topic.attributes()))
                 .or(() -> topic.hasPriorities()
-                        ? level.refusal(FeatureLevel.SESSIONS, "topics with priorities")
+                        ? level.rejection(FeatureLevel.SESSIONS, "topics with priorities")
                         : Optional.empty());
     }
 
@@ -174,13 +175,15 @@ public final class TopicAdministration implements Feature {
         boolean isOwn = Stream.of(Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE)
                 .map(name -> attributes.getOrDefault(name, Attributes.NOT_RESERVED))
                 .anyMatch(value -> !value.equals(Attributes.NOT_RESERVED));
-        return isOwn ? level.refusal(FeatureLevel.RETENTION, "topics with their own retention period") : Optional.empty();
+        return isOwn
+                ? level.rejection(FeatureLevel.RETENTION, "topics with their own retention period")
+                : Optional.empty();
     }
 
     private void delete(CatalogRequest.DeleteTopic request, Exchange exchange) {
         var scope = scope(exchange);
         if (topics.isSystem(request.topic())) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
+            exchange.reject(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
             return;
         }
         changes.make(fifo().guarded(deletions.ofTopic(request.topic(), scope)), exchange, Response.ok());
@@ -191,7 +194,7 @@ public final class TopicAdministration implements Feature {
         var found = cluster.onEach(request.topic());
         found.keySet().retainAll(scope.names());
         if (found.isEmpty()) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
+            exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
         } else {
             exchange.answer(Response.ok(found.firstEntry().getValue().encode()));
         }

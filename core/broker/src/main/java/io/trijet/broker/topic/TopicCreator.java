@@ -12,7 +12,7 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.SharedCatalog;
@@ -52,7 +52,7 @@ public final class TopicCreator {
             Supplier<? extends Catalog> catalog,
             BrokerTopics topics,
             RequestRouter router,
-            PendingRoom parked) {}
+            PendingRequestLimit parked) {}
 
     private final ShardContext context;
     private final Parts parts;
@@ -94,7 +94,7 @@ public final class TopicCreator {
     /// Runs `then` once the topic can be used, or ends the exchange. `bytes` is what waits with it.
     public void make(TopicConfig topic, long bytes, Exchange exchange, Runnable then) {
         if (!parts.parked.take(bytes)) {
-            exchange.abandon(parts.parked.refusal());
+            exchange.abandon(parts.parked.rejection());
             return;
         }
         var waiter = new Waiter(exchange, bytes, then);
@@ -142,13 +142,13 @@ public final class TopicCreator {
         for (var waiter : making.waiters) {
             parts.parked.give(waiter.bytes);
             if (answer.isEmpty()) abandon(topic, waiter.exchange);
-            else refuse(topic, answer.get(), waiter.exchange);
+            else reject(topic, answer.get(), waiter.exchange);
         }
     }
 
-    private static void refuse(String topic, Frame answer, Exchange exchange) {
+    private static void reject(String topic, Frame answer, Exchange exchange) {
         int code = saysStored(answer.code()) ? ResponseCode.SERVICE_NOT_AVAILABLE : answer.code();
-        exchange.refuse(code, "topic " + topic + " could not be created: " + answer.remark());
+        exchange.reject(code, "topic " + topic + " could not be created: " + answer.remark());
     }
 
     /// To a sender these would mean that its message is stored.

@@ -53,7 +53,7 @@ public final class TopicStatistics implements Feature {
     private void describe(AdminRequest.DescribeTopicStats request, Exchange exchange) {
         var topic = topics.find(request.topic());
         if (topic == null) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
+            exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
             return;
         }
         var ranges = new TreeMap<MessageQueue, TopicStats.QueueRange>();

@@ -79,20 +79,22 @@ final class EndTransactionHandler implements Feature {
         if (!isDecided) {
             exchange.answer(Response.ok()); // The producer does not know yet: it will be asked.
         } else if (!leadership.isHere()) {
-            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
+            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
         } else if (parts.writer().physicalOffset(position) != request.physicalOffset()
                 || position >= parts.log().end()) {
             var why = "there is no message at physical offset " + request.physicalOffset();
-            refuse(exchange, Response.refuse(ResponseCode.SYSTEM_ERROR, why));
+            reject(exchange, Response.reject(ResponseCode.SYSTEM_ERROR, why));
         } else if (waiting.size() >= MAX_WAITING) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, MAX_WAITING + " decisions are pending; the producer will be checked back");
+            exchange.reject(
+                    ResponseCode.SYSTEM_BUSY,
+                    MAX_WAITING + " decisions are pending; the producer will be checked back");
         } else {
             waiting.addLast(new Decision(request, position, exchange));
             if (waiting.size() == 1) decideSome();
         }
     }
 
-    private void refuse(Exchange exchange, Response answer) {
+    private void reject(Exchange exchange, Response answer) {
         context.meter().add(BrokerMetric.TRANSACTION_DECISIONS_IGNORED, 1);
         exchange.answer(answer);
     }
@@ -129,12 +131,12 @@ final class EndTransactionHandler implements Feature {
         }
         switch (parts.finder().find(decision.request, decision.exchange.request())) {
             // One that is damaged may be repaired: the producer will be asked.
-            case Found.Refused(var answer) -> refuse(decision.exchange, answer);
+            case Found.Rejected(var answer) -> reject(decision.exchange, answer);
             case Found.Message(var bytes) -> {
                 var half = MessageCodec.decode(bytes, 0);
                 var fault = HalfMessages.fault(decision.request, half);
                 if (fault == null) decide(decision, half);
-                else refuse(decision.exchange, Response.refuse(ResponseCode.SYSTEM_ERROR, fault));
+                else reject(decision.exchange, Response.reject(ResponseCode.SYSTEM_ERROR, fault));
             }
         }
     }
@@ -142,9 +144,9 @@ final class EndTransactionHandler implements Feature {
     private void decide(Decision decision, StoredMessage half) {
         AppendListener waiter = outcome -> stored(decision.exchange, outcome);
         boolean isCommit = decision.request.outcome() == MessageSysFlag.TRANSACTION_COMMIT;
-        SendCapacity.@Nullable Refusal full =
+        SendCapacity.@Nullable Rejection full =
                 isCommit ? decisions.commit(half, waiter) : decisions.rollBack(half, waiter);
-        if (full != null) decision.exchange.refuse(full.code(), full.remark());
+        if (full != null) decision.exchange.reject(full.code(), full.remark());
     }
 
     /// Only an elected successor is sure to have the same half message at that position.

@@ -31,7 +31,7 @@ final class TransactionChecker implements Feature {
     private final PendingTransactions pending;
     private final TransactionLog decisions;
     private final ShardContext context;
-    private final ProducerQuestions producers;
+    private final ProducerCheckRelay producers;
     private final SummedGauges gauges;
     private Iterator<PendingTransaction> left = Collections.emptyIterator();
     private int readCount;
@@ -40,7 +40,7 @@ final class TransactionChecker implements Feature {
     TransactionChecker(
             ShardContext context,
             PendingTransactions pending,
-            ProducerQuestions producers,
+            ProducerCheckRelay producers,
             SummedGauges gauges,
             TransactionLog decisions) {
         this.context = context;

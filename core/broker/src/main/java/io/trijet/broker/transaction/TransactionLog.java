@@ -67,7 +67,7 @@ final class TransactionLog {
     }
 
     /// Stores the real message, which is delivered once it is safe. Says why not if there is no room.
-    SendCapacity.@Nullable Refusal commit(StoredMessage half, AppendListener waiter) {
+    SendCapacity.@Nullable Rejection commit(StoredMessage half, AppendListener waiter) {
         var draft = HalfMessages.committed(half, parts.topics().find(HalfMessages.realTopic(half)));
         var full = decide(half.physicalOffset(), draft, waiter);
         if (full != null) return full;
@@ -76,7 +76,7 @@ final class TransactionLog {
         return null;
     }
 
-    SendCapacity.@Nullable Refusal rollBack(StoredMessage half, AppendListener waiter) {
+    SendCapacity.@Nullable Rejection rollBack(StoredMessage half, AppendListener waiter) {
         var full = decide(half.physicalOffset(), rollbackOf(half.physicalOffset()), waiter);
         if (full == null) meter.add(BrokerMetric.TRANSACTIONS_ROLLED_BACK, 1);
         return full;
@@ -108,17 +108,17 @@ final class TransactionLog {
         return true;
     }
 
-    private SendCapacity.@Nullable Refusal decide(
+    private SendCapacity.@Nullable Rejection decide(
             long halfPhysicalOffset, MessageDraft decision, AppendListener waiter) {
         var full = append(decision, waiter);
         if (full == null) pending.decided(MessageWriter.position(halfPhysicalOffset));
         return full;
     }
 
-    private SendCapacity.@Nullable Refusal append(MessageDraft draft, AppendListener waiter) {
+    private SendCapacity.@Nullable Rejection append(MessageDraft draft, AppendListener waiter) {
         var drafts = List.of(draft);
         int bytes = (int) writer.payloadBytes(drafts);
-        var full = writer.refusal(bytes);
+        var full = writer.rejection(bytes);
         if (full == null) writer.append(new QueueKey(draft.topic(), draft.queueId()), drafts, bytes, waiter);
         return full;
     }

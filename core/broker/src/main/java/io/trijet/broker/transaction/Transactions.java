@@ -28,7 +28,7 @@ public final class Transactions {
             TrafficCounters traffic) {}
 
     public static List<Feature> of(
-            ShardContext context, Parts parts, ProducerQuestions producers, SummedGauges gauges) {
+            ShardContext context, Parts parts, ProducerCheckRelay producers, SummedGauges gauges) {
         var decisions = new TransactionLog(context, parts);
         return List.of(
                 new EndTransactionHandler(context, parts, decisions),

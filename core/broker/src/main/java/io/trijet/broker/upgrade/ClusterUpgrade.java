@@ -41,7 +41,7 @@ public final class ClusterUpgrade implements Feature {
                 (_, exchange) -> raise(outcome -> {
                     switch (outcome) {
                         case UpgradeOutcome.Finished _ -> exchange.answer(Response.ok());
-                        case UpgradeOutcome.Unfinished(var why) -> exchange.refuse(ResponseCode.SYSTEM_ERROR, why);
+                        case UpgradeOutcome.Unfinished(var why) -> exchange.reject(ResponseCode.SYSTEM_ERROR, why);
                     }
                 }));
     }
@@ -73,10 +73,10 @@ public final class ClusterUpgrade implements Feature {
                         Fields.NONE,
                         context.config().own().broker(),
                         context.lane(),
-                        answer -> outcome.accept(told(answer)));
+                        answer -> outcome.accept(reported(answer)));
     }
 
-    private static UpgradeOutcome told(Optional<Frame> answer) {
+    private static UpgradeOutcome reported(Optional<Frame> answer) {
         if (answer.isEmpty())
             return new UpgradeOutcome.Unfinished(
                     "the leader of the first broker name did not respond in time: try again");
@@ -92,17 +92,17 @@ public final class ClusterUpgrade implements Feature {
             return;
         }
         if (!parts.leadership().isHere()) {
-            outcome.accept(new UpgradeOutcome.Unfinished(parts.leadership().refusal()));
+            outcome.accept(new UpgradeOutcome.Unfinished(parts.leadership().rejection()));
             return;
         }
         boolean proposed = parts.machine()
                 .propose(
                         new LevelRaised(FeatureLevel.NEWEST),
-                        parts.appender().untilServed(appended -> outcome.accept(told(appended))));
+                        parts.appender().untilServed(appended -> outcome.accept(reported(appended))));
         if (!proposed) outcome.accept(new UpgradeOutcome.Unfinished("the leader is transferring leadership"));
     }
 
-    private static UpgradeOutcome told(AppendOutcome appended) {
+    private static UpgradeOutcome reported(AppendOutcome appended) {
         if (appended != AppendOutcome.SAFE)
             return new UpgradeOutcome.Unfinished("the other nodes did not confirm the change in time");
         logger.info("feature level {}: the upgrade is finished", FeatureLevel.NEWEST);

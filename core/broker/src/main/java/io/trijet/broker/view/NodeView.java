@@ -40,7 +40,7 @@ public record NodeView(
         Supplier<List<ClientView>> registered,
         Map<String, Long> counters) {
     /// Prefix of the names of the counters of rejected sends; the reason follows.
-    public static final String REFUSED_SENDS = "refusedSends.";
+    public static final String REJECTED_SENDS = "refusedSends.";
 
     public NodeView {
         shards = List.copyOf(shards);
@@ -69,7 +69,7 @@ public record NodeView(
     /// One shard on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state; the
     /// leader's state reflects the end of the log. Only the first shard's state has topics and subscription groups.
     /// `damage` is what is currently corrupt in this node's log and kept files, which were scrubbed in full
-    /// `scrubPasses` times since startup. `refusals` are what the shard currently rejects or cannot serve.
+    /// `scrubPasses` times since startup. `rejections` are what the shard currently rejects or cannot serve.
     ///
     /// `state` and `ranges` are the shard's own objects, not copies; lists are built on demand by the caller.
     /// `messageBytes`, the average message size of each topic, is computed only while it is being requested.
@@ -81,11 +81,11 @@ public record NodeView(
             SortedMap<QueueKey, QueueRange> ranges,
             List<DamagedRange> damage,
             long scrubPasses,
-            List<Refusal> refusals,
+            List<Rejection> rejections,
             Supplier<Map<String, Integer>> messageBytes) {
         public ShardView {
             damage = List.copyOf(damage);
-            refusals = List.copyOf(refusals);
+            rejections = List.copyOf(rejections);
         }
 
         public List<TopicConfig> topics() {

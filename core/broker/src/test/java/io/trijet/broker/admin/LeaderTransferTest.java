@@ -41,8 +41,8 @@ class LeaderTransferTest {
         var asked = world.leader() == world.node(0) ? world.node(1) : world.node(0);
         assertThat(transfer(world, asked, "n7"))
                 .isInstanceOfSatisfying(
-                        TransferOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).contains("n7 is no member"));
+                        TransferOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).contains("n7 is no member"));
     }
 
     @Test
@@ -51,8 +51,8 @@ class LeaderTransferTest {
         var asked = world.leader() == world.node(0) ? world.node(1) : world.node(0);
         assertThat(transfer(world, asked, asked.machine().id().name()))
                 .isInstanceOfSatisfying(
-                        TransferOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).contains("lead"));
+                        TransferOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).contains("lead"));
     }
 
     @Test
@@ -72,7 +72,7 @@ class LeaderTransferTest {
 
         assertThat(transfer(world, first, next.machine().id().name())).isInstanceOf(TransferOutcome.Transferred.class);
 
-        var told = world.ask(next, world.connect(), RequestCode.QUERY_CONSUMER_OFFSET, progress);
-        assertThat(told.fields().get("offset")).isEqualTo("75");
+        var reported = world.ask(next, world.connect(), RequestCode.QUERY_CONSUMER_OFFSET, progress);
+        assertThat(reported.fields().get("offset")).isEqualTo("75");
     }
 }

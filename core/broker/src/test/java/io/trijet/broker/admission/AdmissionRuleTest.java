@@ -95,12 +95,11 @@ final class AdmissionRuleTest {
 
     @Test
     void patience_is_above_nothing_and_at_most_a_minute() {
-        var most = Duration.ofMinutes(1);
-        assertThatCode(() -> new AdmissionDelays(most, most, most)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> new AdmissionDelays(most.plusNanos(1), most, most))
+        var max = Duration.ofMinutes(1);
+        assertThatCode(() -> new AdmissionDelays(max, max, max)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> new AdmissionDelays(max.plusNanos(1), max, max))
                 .hasMessageContaining("shut");
-        assertThatThrownBy(() -> new AdmissionDelays(most, Duration.ZERO, most)).hasMessageContaining("open");
-        assertThatThrownBy(() -> new AdmissionDelays(most, most, most.negated()))
-                .hasMessageContaining("meet");
+        assertThatThrownBy(() -> new AdmissionDelays(max, Duration.ZERO, max)).hasMessageContaining("open");
+        assertThatThrownBy(() -> new AdmissionDelays(max, max, max.negated())).hasMessageContaining("meet");
     }
 }

@@ -70,13 +70,13 @@ class BackupFaultsTest {
         Optional<Long> wholeEnd() throws IOException {
             var manifest = BackupManifest.read(disk());
             if (manifest.isEmpty()) return Optional.empty();
-            var group = manifest.get().shards().getFirst();
+            var shard = manifest.get().shards().getFirst();
             var report = LogInspection.verify(DataDirectory.shard(disk(), 0), CLUSTER.segmentBytes());
             assertThat(report.damage()).isEmpty();
-            assertThat(report.end().position()).isGreaterThanOrEqualTo(group.end());
-            if (group.state().isPresent())
-                BackupDirectory.state(disk(), 0, group.state().getAsLong());
-            return Optional.of(group.end());
+            assertThat(report.end().position()).isGreaterThanOrEqualTo(shard.end());
+            if (shard.state().isPresent())
+                BackupDirectory.state(disk(), 0, shard.state().getAsLong());
+            return Optional.of(shard.end());
         }
 
         void assertNextRunCompletes() throws Exception {
@@ -126,7 +126,7 @@ class BackupFaultsTest {
 
     @Test
     void a_full_disk_keeps_the_backup_before_and_the_next_run_goes_on_once_there_is_room() throws Exception {
-        int refused = 0;
+        int rejected = 0;
         for (long room = 0; room < 1_100_000; room += room < 20_000 || room > 1_040_000 ? 2_000 : 100_000) {
             var scene = new Scene(room);
             scene.backUp();
@@ -139,13 +139,13 @@ class BackupFaultsTest {
             } catch (IOException e) {
                 assertThat(e).hasMessageContaining("make room");
                 assertThat(scene.wholeEnd()).as("room %d", room).isEqualTo(before);
-                refused++;
+                rejected++;
             }
             scene.again();
             scene.disk().leaveAll();
             scene.assertNextRunCompletes();
         }
-        assertThat(refused).isGreaterThan(10);
+        assertThat(rejected).isGreaterThan(10);
     }
 
     @Test

@@ -53,8 +53,8 @@ class BackupRunTest {
 
     /// The end of what the directory holds, every record checked.
     private LogPoint copied() throws IOException {
-        Disk group = DataDirectory.shard(backup(), 0);
-        var report = LogInspection.verify(group, CLUSTER.segmentBytes());
+        Disk shard = DataDirectory.shard(backup(), 0);
+        var report = LogInspection.verify(shard, CLUSTER.segmentBytes());
         assertThat(report.damage()).isEmpty();
         return report.end();
     }
@@ -104,8 +104,8 @@ class BackupRunTest {
     void a_first_copy_that_retention_overtakes_begins_anew_at_what_is_left() throws Exception {
         cluster.grow(40);
         cluster.beforeNextRead(() -> cluster.deleteBelow(8192));
-        var group = backUp().shards().getFirst();
-        assertThat(group.state()).hasValue(40L * RECORD_BYTES);
+        var shard = backUp().shards().getFirst();
+        assertThat(shard.state()).hasValue(40L * RECORD_BYTES);
         assertThat(copied()).isEqualTo(cluster.end());
         assertThat(DataDirectory.shard(backup(), 0).directory("log").names().getFirst())
                 .isEqualTo("00000000000000008192");

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.backup;
 
-import io.trijet.broker.backup.WaitedLog.NewRecord;
+import io.trijet.broker.backup.BlockingLog.NewRecord;
 import io.trijet.environment.Disk;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogIdentity;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.StorageConfig;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     static final Cluster CLUSTER = new Cluster("shop", "c1", 4096, List.of("broker-a"));
     static final int RECORD_BYTES = 512;
 
-    private final WaitedLog log;
+    private final BlockingLog log;
     private long term = 1;
     /// The term's first record is here.
     private long termStart;
@@ -33,7 +33,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     private Runnable beforeRead = () -> {};
 
     CopiedCluster(LogThread thread, Disk root) throws IOException {
-        log = WaitedLog.open(
+        log = BlockingLog.open(
                 thread,
                 DataDirectory.shard(root, 0),
                 new LogIdentity("c1", "broker-a"),
@@ -45,7 +45,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
         for (int i = 0; i < records; i++)
             added.add(new NewRecord(RecordKind.MESSAGES, term, MemorySegment.ofArray(new byte[RECORD_BYTES - 32])));
         log.append(added);
-        log.force();
+        log.fsync();
     }
 
     /// As retention does.
@@ -62,7 +62,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
         var kept = log.read(0, records * RECORD_BYTES);
         log.beginAt(new LogIdentity("c1", "broker-a").origin());
         log.appendCopy(kept);
-        log.force();
+        log.fsync();
         term++;
         termStart = log.last().position();
     }
@@ -96,14 +96,14 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     }
 
     @Override
-    public Extent extent(String group, long end) throws IOException {
+    public Extent extent(String brokerName, long end) throws IOException {
         long safeEnd = log.last().position() - lagBytes;
         if (safeEnd < end) throw new IOException("no node has position " + end);
         return new Extent(log.startPoint(), safeEnd, end > termStart ? term : term - 1);
     }
 
     @Override
-    public Optional<MemorySegment> records(String group, long from) throws IOException {
+    public Optional<MemorySegment> records(String brokerName, long from) throws IOException {
         if (readable-- == 0) throw new IOException("no node is responding");
         var change = beforeRead;
         beforeRead = () -> {};
@@ -112,12 +112,12 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     }
 
     @Override
-    public KeptAnswer kept(String group, KeptAsk ask) {
-        return new KeptAnswer.Whole(ask.until());
+    public KeptFetchResponse kept(String brokerName, KeptFetchRequest ask) {
+        return new KeptFetchResponse.Whole(ask.until());
     }
 
     @Override
-    public State state(String group) throws IOException {
+    public State state(String brokerName) throws IOException {
         return new State(log.last().position(), MemorySegment.ofArray(new byte[] {1, 2, 3}));
     }
 

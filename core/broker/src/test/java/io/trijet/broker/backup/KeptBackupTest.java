@@ -14,10 +14,10 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
 import io.trijet.storage.kept.KeptBackup;
 import io.trijet.storage.kept.KeptExchange;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptInspection;
 import io.trijet.storage.kept.KeptMessages;
 import io.trijet.storage.kept.KeptRestore;
@@ -130,7 +130,7 @@ final class KeptBackupTest {
     }
 
     /// The cluster gives little at a time.
-    private KeptAnswer ask(KeptAsk ask) throws IOException {
+    private KeptFetchResponse ask(KeptFetchRequest ask) throws IOException {
         asks++;
         return thread.call(() -> node.exchange.after(ask, 1000, false));
     }
@@ -262,7 +262,7 @@ final class KeptBackupTest {
         keep(node, 20, 8192);
         KeptBackup.Source flipping = ask -> {
             var answer = ask(ask);
-            if (answer instanceof KeptAnswer.Piece piece && piece.offset() > 0)
+            if (answer instanceof KeptFetchResponse.Piece piece && piece.offset() > 0)
                 piece.bytes().fill((byte) 1);
             return answer;
         };

@@ -73,7 +73,7 @@ final class SqlFilterTest {
 
     @Test
     void a_filter_has_at_most_so_many_characters() {
-        var longest = "n = 5 OR s = '" + "x".repeat(SqlFilter.MOST_CHARACTERS - 15) + "'";
+        var longest = "n = 5 OR s = '" + "x".repeat(SqlFilter.MAX_CHARACTERS - 15) + "'";
         assertThat(SqlFilter.parse(longest)).isInstanceOf(Parsed.Good.class);
         assertThat(SqlFilter.parse(longest + " "))
                 .isEqualTo(new Parsed.Bad("the SQL filter has 16385 characters, and may have 16384"));
@@ -81,14 +81,14 @@ final class SqlFilterTest {
 
     @Test
     void a_filter_has_at_most_so_many_levels() {
-        int most = SqlFilter.MOST_LEVELS;
+        int max = SqlFilter.MAX_LEVELS;
         var tooDeep = "more than 100 levels within each other";
-        assertThat(parsed("(".repeat(most - 1) + "n" + ")".repeat(most - 1))).isEqualTo("good");
-        assertThat(parsed("(".repeat(most) + "n" + ")".repeat(most))).endsWith(tooDeep);
-        assertThat(parsed("NOT ".repeat(most - 1) + "n")).isEqualTo("good");
-        assertThat(parsed("NOT ".repeat(most) + "n")).endsWith(tooDeep);
-        assertThat(parsed("n = 5" + " = TRUE".repeat(most))).isEqualTo("good");
-        assertThat(parsed("n = 5" + " = TRUE".repeat(most + 1))).endsWith(tooDeep);
+        assertThat(parsed("(".repeat(max - 1) + "n" + ")".repeat(max - 1))).isEqualTo("good");
+        assertThat(parsed("(".repeat(max) + "n" + ")".repeat(max))).endsWith(tooDeep);
+        assertThat(parsed("NOT ".repeat(max - 1) + "n")).isEqualTo("good");
+        assertThat(parsed("NOT ".repeat(max) + "n")).endsWith(tooDeep);
+        assertThat(parsed("n = 5" + " = TRUE".repeat(max))).isEqualTo("good");
+        assertThat(parsed("n = 5" + " = TRUE".repeat(max + 1))).endsWith(tooDeep);
     }
 
     @Test

@@ -113,13 +113,13 @@ class ClusterFormingTest {
         void run() throws IOException;
     }
 
-    private interface Question<T> {
+    private interface Query<T> {
         T ask() throws IOException;
     }
 
-    private static <T> T asked(Question<T> question) {
+    private static <T> T asked(Query<T> query) {
         try {
-            return question.ask();
+            return query.ask();
         } catch (IOException e) {
             throw new AssertionError(e);
         }

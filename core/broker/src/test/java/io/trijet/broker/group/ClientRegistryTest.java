@@ -166,7 +166,7 @@ final class ClientRegistryTest {
         assertThat(registry.heartbeat(second, client("c2", large), false, 0))
                 .isInstanceOfSatisfying(
                         TooMany.class,
-                        refused -> assertThat(refused.why())
+                        rejected -> assertThat(rejected.why())
                                 .startsWith("registered clients would take")
                                 .endsWith("max-registered-bytes is 200000"));
         heard(second, client("c2", tags("T", "a", 1)), 0);

@@ -25,17 +25,17 @@ final class LockRenewalsTest {
 
     @Test
     void groups_that_are_made_and_deleted_for_ever_leave_nothing_behind() {
-        for (int i = 0; i < 10 * LockRenewals.LEAST_KEPT; i++) {
+        for (int i = 0; i < 10 * LockRenewals.MIN_KEPT; i++) {
             locked.add(key(i));
             renewals.renew(key(i), i);
             locked.remove(key(i));
         }
-        assertThat(renewals.count()).isLessThanOrEqualTo(LockRenewals.LEAST_KEPT);
+        assertThat(renewals.count()).isLessThanOrEqualTo(LockRenewals.MIN_KEPT);
     }
 
     @Test
     void what_is_locked_is_kept_however_much_that_is() {
-        int count = 10 * LockRenewals.LEAST_KEPT;
+        int count = 10 * LockRenewals.MIN_KEPT;
         for (int i = 0; i < count; i++) {
             locked.add(key(i));
             renewals.renew(key(i), i);

@@ -71,7 +71,7 @@ final class QueueLocksTest {
 
     @Test
     void as_many_queues_are_locked_at_once_as_may_be_and_each_once() {
-        var ids = new int[QueueLocks.MOST_AT_ONCE];
+        var ids = new int[QueueLocks.MAX_AT_ONCE];
         assertThat(lock("c1", ids)).containsExactly(0);
 
         var tooMany = ask("c1", Arrays.copyOf(ids, ids.length + 1));

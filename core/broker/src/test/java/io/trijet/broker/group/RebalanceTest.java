@@ -158,10 +158,10 @@ final class RebalanceTest {
         var small = ConsumerWorld.single(limits -> limits.with(Limit.MAX_CLIENTS, 1));
         small.createTopic("T", 4);
         small.heartbeat(small.leader(), small.connect(), "c1", "g", "T", "*");
-        var refused = small.heartbeat(small.leader(), small.connect(), "c2", "g", "T", "*");
+        var rejected = small.heartbeat(small.leader(), small.connect(), "c2", "g", "T", "*");
 
-        assertThat(refused.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(refused.remark()).contains("max-clients = 1");
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(rejected.remark()).contains("max-clients = 1");
         assertThat(small.leader().count(BrokerMetric.HEARTBEATS_REFUSED)).isEqualTo(1);
     }
 

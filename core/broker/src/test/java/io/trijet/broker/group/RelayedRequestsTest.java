@@ -44,11 +44,11 @@ final class RelayedRequestsTest {
     void a_tools_question_reaches_the_client_and_its_answer_the_tool() {
         int asked = askInfo("c1");
         world.world.runFor(SECOND);
-        var question = consumer.pushes().getFirst();
-        assertThat(question.code()).isEqualTo(RequestCode.GET_CONSUMER_RUNNING_INFO);
-        assertThat(question.fields().get("clientId")).isEqualTo("c1");
+        var request = consumer.pushes().getFirst();
+        assertThat(request.code()).isEqualTo(RequestCode.GET_CONSUMER_RUNNING_INFO);
+        assertThat(request.fields().get("clientId")).isEqualTo("c1");
 
-        world.respond(world.leader(), consumer, question, 0, ConsumerWorld.bytes("{\"mine\":1}"));
+        world.respond(world.leader(), consumer, request, 0, ConsumerWorld.bytes("{\"mine\":1}"));
         world.world.runFor(SECOND);
 
         assertThat(ConsumerWorld.text(tool.answer(asked).orElseThrow().body())).isEqualTo("{\"mine\":1}");
@@ -60,9 +60,9 @@ final class RelayedRequestsTest {
         var fields = Fields.of("topic", "T", "group", "g", "clientAddr", "c1");
         int asked = world.post(world.leader(), tool, RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS, fields);
         world.world.runFor(SECOND);
-        var question = consumer.pushes().getFirst();
-        assertThat(question.code()).isEqualTo(RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT);
-        world.respond(world.leader(), consumer, question, 0, ConsumerWorld.bytes("{\"messageQueueTable\":{}}"));
+        var request = consumer.pushes().getFirst();
+        assertThat(request.code()).isEqualTo(RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT);
+        world.respond(world.leader(), consumer, request, 0, ConsumerWorld.bytes("{\"messageQueueTable\":{}}"));
         world.world.runFor(SECOND);
 
         var answer = tool.answer(asked).orElseThrow();
@@ -74,9 +74,9 @@ final class RelayedRequestsTest {
     void only_the_client_that_was_asked_can_answer() {
         int asked = askInfo("c1");
         world.world.runFor(SECOND);
-        var question = consumer.pushes().getFirst();
+        var request = consumer.pushes().getFirst();
 
-        world.respond(world.leader(), world.connect(), question, 0, ConsumerWorld.bytes("forged"));
+        world.respond(world.leader(), world.connect(), request, 0, ConsumerWorld.bytes("forged"));
         world.world.runFor(SECOND);
         assertThat(tool.answer(asked)).isEmpty();
 

@@ -121,7 +121,7 @@ final class AgeOfMessagesTest {
             world.world.runFor(600 * SECOND);
             assertThat(node.count(BrokerMetric.LOG_BYTES_DELETED)).isZero();
         }
-        node.broker().confirmClock(refusal -> assertThat(refusal).isEmpty());
+        node.broker().confirmClock(rejection -> assertThat(rejection).isEmpty());
         world.world.runFor(60 * SECOND);
         assertThat(node.count(BrokerMetric.LOG_BYTES_DELETED)).isEqualTo(3 << 20);
     }

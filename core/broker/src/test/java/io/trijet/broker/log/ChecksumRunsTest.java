@@ -65,7 +65,7 @@ final class ChecksumRunsTest {
         });
         assertThat(first.answer()).isPresent();
         assertThat(second.answer()).isEmpty();
-        assertThat(second.refusal()).contains("a checksum of [0, 196608), now at 65536, is being computed");
+        assertThat(second.rejection()).contains("a checksum of [0, 196608), now at 65536, is being computed");
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// Balance and room against a model of disks: each has the copies of a list, and nothing else.
 final class BalanceRuleTest {
     private static final long GIB = 1L << 30;
-    private static final int MOST_PERCENT = 85;
+    private static final int MAX_PERCENT = 85;
 
     private static NodeId node(int number) {
         return new NodeId("n" + number);
@@ -32,7 +32,7 @@ final class BalanceRuleTest {
     private static NodeList nodes(int count, int shards) {
         var members = new LinkedHashMap<NodeId, Address>();
         for (int i = 0; i < count; i++) members.put(node(i), new Address("10.0.0." + i, 1));
-        return NodeList.formed(members).withCopies(3, shards);
+        return NodeList.formed(members).withReplicationFactor(3, shards);
     }
 
     private static DiskUsage usage(NodeList list, long diskGib, List<Long> shardGib) {
@@ -44,7 +44,7 @@ final class BalanceRuleTest {
             long used = stored.stream().mapToLong(Long::longValue).sum();
             reports.put(node, new DiskReport(diskGib * GIB, used, stored));
         }
-        return new DiskUsage(reports, MOST_PERCENT);
+        return new DiskUsage(reports, MAX_PERCENT);
     }
 
     private static double fullest(NodeList list, DiskUsage usage) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 final class DiskReportTest {
     @Test
     void a_report_is_read_as_it_was_written() {
-        var most = new DiskReport(1L << 44, 1L << 43, Collections.nCopies(NodeConfig.MAX_SHARDS, 1L << 38));
-        assertThat(DiskReport.decode(most.encode())).contains(most);
+        var max = new DiskReport(1L << 44, 1L << 43, Collections.nCopies(NodeConfig.MAX_SHARDS, 1L << 38));
+        assertThat(DiskReport.decode(max.encode())).contains(max);
     }
 
     @Test

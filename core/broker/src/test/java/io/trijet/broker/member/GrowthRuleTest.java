@@ -14,15 +14,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class GrowthRuleTest {
-    private static NodeList list(int voters, int copies) {
+    private static NodeList list(int voters, int replicationFactor) {
         var nodes = IntStream.range(0, voters).mapToObj(node -> " voter,h:1,n" + node);
-        return NodeList.parse(1 + nodes.collect(Collectors.joining())).withCopies(copies, 1);
+        return NodeList.parse(1 + nodes.collect(Collectors.joining())).withReplicationFactor(replicationFactor, 1);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0, 3, 0", "3, 0, 3, 0", "3, 0, 4, 3", "1, 0, 5, 3", "3, 5, 7, 5", "5, 0, 7, 0", "5, 3, 7, 3"})
-    void only_a_cluster_that_outgrows_three_nodes_chooses_three_copies(int before, int copies, int after, int then) {
-        assertThat(GrowthRule.copies(list(before, copies), after)).isEqualTo(then);
+    void only_a_cluster_that_outgrows_three_nodes_chooses_three_copies(
+            int before, int replicationFactor, int after, int then) {
+        assertThat(GrowthRule.replicationFactor(list(before, replicationFactor), after))
+                .isEqualTo(then);
     }
 
     @ParameterizedTest
@@ -35,8 +37,9 @@ final class GrowthRuleTest {
         "5, 5, broker-a,                   ''",
         "5, 0, broker-a,                   ''",
     })
-    void there_is_a_name_for_each_node_besides_the_first(int voters, int copies, String present, String added) {
-        var names = GrowthRule.shards(list(voters, copies), List.of(present.split(" ", -1)), Set.of());
+    void there_is_a_name_for_each_node_besides_the_first(
+            int voters, int replicationFactor, String present, String added) {
+        var names = GrowthRule.shards(list(voters, replicationFactor), List.of(present.split(" ", -1)), Set.of());
         assertThat(String.join(" ", names)).isEqualTo(added);
     }
 

@@ -34,14 +34,14 @@ final class JoinRuleTest {
         var decision = asked(
                 formed(members), IntStream.range(members, members + asking).toArray());
         assertThat(decision.next().orElseThrow().with(Role.VOTER)).hasSize(voters);
-        assertThat(decision.refusals()).hasSize(members + asking - voters);
+        assertThat(decision.rejections()).hasSize(members + asking - voters);
     }
 
     @Test
     void one_that_would_make_two_voters_waits_for_another() {
         var alone = asked(formed(1), 1);
         assertThat(alone.next()).isEmpty();
-        assertThat(alone.refusals().get(new NodeId("n1"))).contains("two voters stand no failure");
+        assertThat(alone.rejections().get(new NodeId("n1"))).contains("two voters stand no failure");
         assertThat(asked(formed(1), 1, 2).next()).isPresent();
     }
 
@@ -50,7 +50,7 @@ final class JoinRuleTest {
         var list = asked(formed(3), 3).next().orElseThrow();
         var again = asked(list, 0, 3);
         assertThat(again.next()).isEmpty();
-        assertThat(again.refusals()).isEmpty();
+        assertThat(again.rejections()).isEmpty();
     }
 
     @Test
@@ -59,7 +59,7 @@ final class JoinRuleTest {
         var joined = asked(formed(3), 3).next().orElseThrow();
         var removed = joined.with(n3, Role.LEARNER).with(n3, Role.LEFT);
         var decision = asked(removed, 3, 4);
-        assertThat(decision.refusals().get(n3)).contains("was removed", "trijet node add n3@h3:1");
+        assertThat(decision.rejections().get(n3)).contains("was removed", "trijet node add n3@h3:1");
         assertThat(decision.next().orElseThrow().with(Role.VOTER))
                 .contains(new NodeId("n4"))
                 .doesNotContain(n3);
@@ -69,7 +69,7 @@ final class JoinRuleTest {
         var voters = removed.with(Role.VOTER);
         voters.add(n3);
         var added = removed.after(voters, coming, Set.of());
-        assertThat(asked(added, 3).refusals()).as("an operator added it").isEmpty();
+        assertThat(asked(added, 3).rejections()).as("an operator added it").isEmpty();
     }
 
     @Test

@@ -103,7 +103,7 @@ final class NodeListRuleTest {
             String before, String next, String down, String why) {
         var dead = Stream.of(down.split(" ", -1)).map(NodeId::new).collect(Collectors.toSet());
         assertThat(NodeListRule.needsDown(list(4, before), list(5, next), List.of("broker-a"), dead)
-                        .map(refusal -> refusal.substring(0, refusal.indexOf(',')))
+                        .map(rejection -> rejection.substring(0, rejection.indexOf(',')))
                         .orElse(""))
                 .isEqualTo(why);
     }

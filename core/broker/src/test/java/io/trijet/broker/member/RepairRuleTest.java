@@ -22,7 +22,7 @@ final class RepairRuleTest {
     private static NodeList nodes(int count, int copies) {
         var members = new LinkedHashMap<NodeId, Address>();
         for (int i = 0; i < count; i++) members.put(node(i), new Address("10.0.0." + i, 1));
-        return NodeList.formed(members).withCopies(copies, 4);
+        return NodeList.formed(members).withReplicationFactor(copies, 4);
     }
 
     private static Optional<NodeList> next(NodeList list, Map<NodeId, Long> silent) {

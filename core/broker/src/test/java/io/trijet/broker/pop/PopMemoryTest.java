@@ -28,19 +28,19 @@ final class PopMemoryTest {
         var pops = IntStream.range(0, count)
                 .mapToObj(_ -> consumer.post(consumer.request("T")))
                 .toList();
-        long[] mostHeld = {0};
+        long[] maxHeld = {0};
         world.world.runUntil(
                 () -> {
                     long answered = pops.stream()
                             .filter(pop -> consumer.line().answer(pop).isPresent())
                             .count();
                     long read = world.leader().machine.meter().count(BrokerMetric.MESSAGES_OUT) - 1;
-                    mostHeld[0] = Math.max(mostHeld[0], read - answered);
+                    maxHeld[0] = Math.max(maxHeld[0], read - answered);
                     return answered == count;
                 },
                 5 * ConsumerWorld.SECOND);
 
-        assertThat(mostHeld[0]).isEqualTo(AT_ONCE);
+        assertThat(maxHeld[0]).isEqualTo(AT_ONCE);
         for (int pop : pops)
             assertThat(ConsumerWorld.messages(consumer.line().answer(pop).orElseThrow()))
                     .hasSize(1);

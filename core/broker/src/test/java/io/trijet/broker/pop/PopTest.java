@@ -187,8 +187,8 @@ final class PopTest {
                 fields(pollMillis).build());
     }
 
-    private String hasMessage(int question) {
-        return String.valueOf(consumer.answer(question).orElseThrow().fields().get("hasMsg"));
+    private String hasMessage(int request) {
+        return String.valueOf(consumer.answer(request).orElseThrow().fields().get("hasMsg"));
     }
 
     @Test
@@ -489,9 +489,9 @@ final class PopTest {
         var second = pop(fields(0).add("maxMsgNums", 8).build());
         assertThat(bodies(first)).hasSize(32);
         assertThat(bodies(second)).hasSize(8);
-        var refused = pop();
-        assertThat(refused.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(refused.remark()).contains("max-invisible-per-group = 40");
+        var rejected = pop();
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(rejected.remark()).contains("max-invisible-per-group = 40");
         acknowledge(first, messages(first).getFirst());
         assertThat(bodies(pop())).isNotEmpty();
     }
@@ -526,8 +526,9 @@ final class PopTest {
         world.world.runFor((INVISIBLE_MILLIS + 500) * MILLI);
         assertThat(bodies(pop(fields(0).add("maxMsgNums", 2).build()))).containsExactly("m1", "m4");
 
-        var told = world.ask(world.leader(), consumer, RequestCode.GET_CONSUME_STATS, Fields.of("consumerGroup", "g"));
-        var queues = ConsumeStats.fromJson(Json.read(told.body())).queues();
+        var reported =
+                world.ask(world.leader(), consumer, RequestCode.GET_CONSUME_STATS, Fields.of("consumerGroup", "g"));
+        var queues = ConsumeStats.fromJson(Json.read(reported.body())).queues();
         var progress = Objects.requireNonNull(queues.get(new MessageQueue("T", ConsumerWorld.GROUP, 0)));
         assertThat(progress.brokerOffset() - progress.consumerOffset()).isEqualTo(3);
         assertThat(progress.inFlight()).isEqualTo(2);

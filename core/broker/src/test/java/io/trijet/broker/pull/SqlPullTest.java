@@ -89,9 +89,9 @@ final class SqlPullTest {
         var batch = Collections.nCopies(1500, "x").toArray(String[]::new);
         for (int i = 0; i < 12; i++) world.sendBatch("T", 0, batch);
 
-        long most = Limit.MAX_PULL_SCANNED.standard();
-        assertThat(number(ask(0), "nextBeginOffset")).isBetween(most, most + FilteredMessages.STEP_MESSAGES);
-        assertThat(number(ask(18_000 - most), "nextBeginOffset")).isEqualTo(18_000);
+        long max = Limit.MAX_PULL_SCANNED.standard();
+        assertThat(number(ask(0), "nextBeginOffset")).isBetween(max, max + FilteredMessages.STEP_MESSAGES);
+        assertThat(number(ask(18_000 - max), "nextBeginOffset")).isEqualTo(18_000);
     }
 
     @Test
@@ -143,9 +143,9 @@ final class SqlPullTest {
         send("dear", 100, "eu");
 
         assertThat(bodies(askWith("price < 10"))).containsExactly("cheap");
-        var refused = askWith("price <");
-        assertThat(refused.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
-        assertThat(refused.remark())
+        var rejected = askWith("price <");
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
+        assertThat(rejected.remark())
                 .isEqualTo("the SQL filter is wrong at character 8: expected a value, found the end");
     }
 
@@ -166,9 +166,9 @@ final class SqlPullTest {
         assertThat(check(sql("price > 10", 1)).code()).isEqualTo(ResponseCode.SUCCESS);
         assertThat(check(Subscription.ofTags("T", "a || b", 1)).code()).isEqualTo(ResponseCode.SUCCESS);
 
-        var refused = check(sql("price > ", 1));
-        assertThat(refused.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
-        assertThat(refused.remark())
+        var rejected = check(sql("price > ", 1));
+        assertThat(rejected.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
+        assertThat(rejected.remark())
                 .isEqualTo("the SQL filter is wrong at character 9: expected a value, found the end");
         assertThat(check(Subscription.of("T", "XPATH", "/a", 1)).remark())
                 .isEqualTo("the broker filters by TAG and SQL92, not by XPATH");

@@ -42,7 +42,7 @@ class SendRulesTest {
     private OptionalInt maxReconsumeTimes = OptionalInt.empty();
     private boolean isConsumedInOrder;
     private MessageProperties properties = MessageProperties.NONE;
-    private @Nullable String refusal;
+    private @Nullable String rejection;
     private @Nullable TopicConfig topic = TopicConfig.of("T", 4, 6);
     private @Nullable TopicConfig template = TEMPLATE;
     private @Nullable GroupConfig group;
@@ -61,23 +61,23 @@ class SendRulesTest {
 
     @Test
     void nothing_is_taken_while_the_node_cannot_write_whatever_else_is_wrong() {
-        refusal = "node n1 does not lead";
+        rejection = "node n1 does not lead";
         topicName = "not a name";
-        assertRefused(ResponseCode.SERVICE_NOT_AVAILABLE, "node n1 does not lead");
+        assertRejected(ResponseCode.SERVICE_NOT_AVAILABLE, "node n1 does not lead");
     }
 
     @Test
     void a_bad_name_is_refused_before_the_topic_is_looked_for() {
         topicName = "not a name";
         topic = null;
-        assertRefused(ResponseCode.INVALID_PARAMETER, "may contain only");
+        assertRejected(ResponseCode.INVALID_PARAMETER, "may contain only");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"SCHEDULE_TOPIC_XXXX", "RMQ_SYS_TRANS_HALF_TOPIC", "SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT"})
     void the_brokers_own_topics_are_not_for_producers(String name) {
         topicName = name;
-        assertRefused(ResponseCode.NO_PERMISSION, name);
+        assertRejected(ResponseCode.NO_PERMISSION, name);
     }
 
     @ParameterizedTest
@@ -92,25 +92,25 @@ class SendRulesTest {
     void an_unknown_topic_is_refused_without_a_template_that_may_be_inherited() {
         topic = null;
         template = null;
-        assertRefused(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
+        assertRejected(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
         template = TopicConfig.of("U", 4, 6);
-        assertRefused(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
+        assertRejected(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
         template = TEMPLATE;
         mayCreate = false;
-        assertRefused(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
+        assertRejected(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
     }
 
     @Test
     void no_topic_is_made_past_the_limit() {
         topic = null;
         hasRoom = false;
-        assertRefused(ResponseCode.SYSTEM_ERROR, "max-topics");
+        assertRejected(ResponseCode.SYSTEM_ERROR, "max-topics");
     }
 
     @Test
     void a_topic_that_may_only_be_read_takes_nothing() {
         topic = TopicConfig.of("T", 4, 4);
-        assertRefused(ResponseCode.NO_PERMISSION, "permission 4");
+        assertRejected(ResponseCode.NO_PERMISSION, "permission 4");
     }
 
     @ParameterizedTest
@@ -118,7 +118,7 @@ class SendRulesTest {
     void a_queue_must_exist(int id, boolean exists) {
         queueId = id;
         if (exists) assertThat(decide()).isInstanceOf(Decision.Accept.class);
-        else assertRefused(ResponseCode.INVALID_PARAMETER, "it has 4");
+        else assertRejected(ResponseCode.INVALID_PARAMETER, "it has 4");
     }
 
     @Test
@@ -132,10 +132,10 @@ class SendRulesTest {
         bodyBytes = 1000;
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         bodyBytes = 1001;
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "1001 bytes");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "1001 bytes");
         assertThat(decide().toString()).doesNotContain("compressed");
         sysFlag = 1;
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "as the client compressed it");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "as the client compressed it");
     }
 
     @Test
@@ -143,7 +143,7 @@ class SendRulesTest {
         properties = MessageProperties.of(Map.of("k", "v".repeat(497)));
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         properties = MessageProperties.of(Map.of("k", "v".repeat(498)));
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "501 bytes");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "501 bytes");
     }
 
     @ParameterizedTest
@@ -161,7 +161,7 @@ class SendRulesTest {
                 .isEqualTo(new Decision.Accept(
                         TopicConfig.of("T", 4, 6), false, 0, Optional.of(new Schedule(level, due))));
         isBatch = true;
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be delayed");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be delayed");
     }
 
     @Test
@@ -169,9 +169,9 @@ class SendRulesTest {
         properties = MessageProperties.of(Map.of("TIMER_DELAY_SEC", "259200"));
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         properties = MessageProperties.of(Map.of("TIMER_DELAY_MS", "259200001"));
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "max-delay = 259200s");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "max-delay = 259200s");
         properties = MessageProperties.of(Map.of("TIMER_DELAY_MS", "soon"));
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "soon");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "soon");
     }
 
     @Test
@@ -180,7 +180,7 @@ class SendRulesTest {
         delayedCount = 9_999_999;
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         delayedCount = 10_000_000;
-        assertRefused(ResponseCode.SYSTEM_ERROR, "max-delayed-messages = 10000000");
+        assertRejected(ResponseCode.SYSTEM_ERROR, "max-delayed-messages = 10000000");
         topicName = "%RETRY%g";
         group = GroupConfig.named("g");
         assertThat(decide()).as("a consumer sends it back").isInstanceOf(Decision.Accept.class);
@@ -190,7 +190,7 @@ class SendRulesTest {
     @CsvSource({"INNER_MULTI_DISPATCH, %LMQ%x, light queues", "__LITE_TOPIC, l, lite topics"})
     void what_would_have_no_effect_is_refused_by_name(String name, String value, String why) {
         properties = MessageProperties.of(Map.of(name, value));
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, why + " ");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, why + " ");
         topicName = "%RETRY%g";
         group = GroupConfig.named("g");
         assertThat(decide()).as("a consumer sends it back").isInstanceOf(Decision.Accept.class);
@@ -220,8 +220,8 @@ class SendRulesTest {
                 .isNull();
         assertThat(SendRules.illegalPart(part, new Decision.Accept(topic, false, 1), Limits.DEFAULT, 0))
                 .isNotNull()
-                .extracting(refusal -> refusal.reason())
-                .isEqualTo(RefusedSends.Reason.PRIORITY);
+                .extracting(rejection -> rejection.reason())
+                .isEqualTo(RejectedSends.Reason.PRIORITY);
     }
 
     @Test
@@ -229,7 +229,7 @@ class SendRulesTest {
         properties = MessageProperties.of(Map.of("TRAN_MSG", "true"));
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         properties = MessageProperties.of(Map.of("TRAN_MSG", "true", "DELAY", "3"));
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "both transactional and delayed");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "both transactional and delayed");
     }
 
     /// As in RocketMQ's broker: only its proxy goes by the attribute.
@@ -292,17 +292,17 @@ class SendRulesTest {
     @Test
     void a_retry_topic_without_its_group_is_refused() {
         topicName = "%RETRY%g";
-        assertRefused(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "%RETRY%g");
+        assertRejected(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "%RETRY%g");
     }
 
     @ParameterizedTest
     @CsvSource({"16, -1, %RETRY%g", "17, -1, %DLQ%g", "3, 3, %RETRY%g", "4, 3, %DLQ%g"})
-    void a_message_that_came_back_too_often_goes_to_the_dead_letters(int times, int most, String target) {
+    void a_message_that_came_back_too_often_goes_to_the_dead_letters(int times, int max, String target) {
         topicName = "%RETRY%g";
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");
         reconsumeTimes = times;
-        maxReconsumeTimes = most < 0 ? OptionalInt.empty() : OptionalInt.of(most);
+        maxReconsumeTimes = max < 0 ? OptionalInt.empty() : OptionalInt.of(max);
 
         assertThat(decide())
                 .isInstanceOfSatisfying(
@@ -325,17 +325,17 @@ class SendRulesTest {
         topic = TopicConfig.of("%RETRY%g", 1, 6);
         group = GroupConfig.named("g");
         isBatch = true;
-        assertRefused(ResponseCode.MESSAGE_ILLEGAL, "batch");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "batch");
     }
 
     private Decision decide() {
         return SendRules.decide(send(4), facts());
     }
 
-    private void assertRefused(int code, String why) {
-        assertThat(decide()).isInstanceOfSatisfying(Decision.Refuse.class, refuse -> {
-            assertThat(refuse.code()).isEqualTo(code);
-            assertThat(refuse.why()).contains(why);
+    private void assertRejected(int code, String why) {
+        assertThat(decide()).isInstanceOfSatisfying(Decision.Reject.class, reject -> {
+            assertThat(reject.code()).isEqualTo(code);
+            assertThat(reject.why()).contains(why);
         });
     }
 
@@ -358,7 +358,7 @@ class SendRulesTest {
 
     private SendRules.Facts facts() {
         return new SendRules.Facts(
-                refusal,
+                rejection,
                 topic,
                 template,
                 group,

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.protocol.RequestCode;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
@@ -177,7 +177,7 @@ final class DamagedKeptFilesTest {
         assertThat(cluster.view(0).damage())
                 .singleElement()
                 .matches(range -> range.file().equals("kept/" + name));
-        assertThat(cluster.view(0).refusals()).extracting(Refusal::kind).containsExactly(Refusal.Kind.SOME_PULLS);
+        assertThat(cluster.view(0).rejections()).extracting(Rejection::kind).containsExactly(Rejection.Kind.SOME_PULLS);
         assertThat(cluster.read(0)).isEqualTo(cluster.audit.subList(0, 2));
         assertThat(cluster.world.send("audit", 0, "another").code()).isZero();
     }

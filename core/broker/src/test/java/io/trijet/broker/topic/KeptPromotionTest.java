@@ -88,7 +88,7 @@ final class KeptPromotionTest {
             outcomes.clear();
             first.broker().promote(ConsumerWorld.GROUP, false, outcomes::add);
             world.world.runFor(ConsumerWorld.MILLI / 10);
-        } while (!outcomes.isEmpty() && outcomes.getFirst() instanceof PromoteOutcome.Refused);
+        } while (!outcomes.isEmpty() && outcomes.getFirst() instanceof PromoteOutcome.Rejected);
     }
 
     @Test

@@ -114,8 +114,8 @@ final class TopicRetentionTest {
                 .add("perm", 6)
                 .add("attributes", "+reserve.time=1")
                 .build();
-        var refused = old.ask(old.leader(), old.connect(), RequestCode.UPDATE_AND_CREATE_TOPIC, fields);
-        assertThat(refused.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
-        assertThat(refused.remark()).contains("a retention of their own need feature level 3");
+        var rejected = old.ask(old.leader(), old.connect(), RequestCode.UPDATE_AND_CREATE_TOPIC, fields);
+        assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+        assertThat(rejected.remark()).contains("a retention of their own need feature level 3");
     }
 }

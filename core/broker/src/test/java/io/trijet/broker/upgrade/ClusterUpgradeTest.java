@@ -77,9 +77,9 @@ class ClusterUpgradeTest {
         for (int number = 0; number < 3; number++) {
             assertThat(post(world, "").code()).isZero();
             for (var properties : new String[] {DELAY, HALF}) {
-                var refused = post(world, properties);
-                assertThat(refused.code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
-                assertThat(refused.remark()).contains("feature level 2", "trijet upgrade --finish");
+                var rejected = post(world, properties);
+                assertThat(rejected.code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
+                assertThat(rejected.remark()).contains("feature level 2", "trijet upgrade --finish");
             }
             // An old leader does not know the question.
             if (!world.leader().isOld)

@@ -22,9 +22,9 @@ public final class AddressRange {
         int slash = range.indexOf('/');
         try {
             var ip = IpLiteral.parse(slash < 0 ? range : range.substring(0, slash));
-            int most = ip.length * Byte.SIZE;
-            int bits = slash < 0 ? most : Integer.parseInt(range.substring(slash + 1));
-            return bits < 0 || bits > most ? Optional.empty() : Optional.of(new AddressRange(range, ip, bits));
+            int max = ip.length * Byte.SIZE;
+            int bits = slash < 0 ? max : Integer.parseInt(range.substring(slash + 1));
+            return bits < 0 || bits > max ? Optional.empty() : Optional.of(new AddressRange(range, ip, bits));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

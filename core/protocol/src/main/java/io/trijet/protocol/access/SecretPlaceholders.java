@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /// quote the text, because it may be a real secret after all.
 public final class SecretPlaceholders {
     /// Ends the error message about a file.
-    public static final String NOT_A_SECRET =
-            "contains a placeholder (a variable or template expression)" + " instead of a secret: replace it with the secret itself";
+    public static final String NOT_A_SECRET = "contains a placeholder (a variable or template expression)"
+            + " instead of a secret: replace it with the secret itself";
 
     /// Shells and Compose; Jinja, Go templates and GitHub Actions; ERB and Ruby; SOPS and Ansible Vault.
     private static final String EXPRESSION = "\\$\\{[A-Za-z_].*|\\$\\([A-Za-z_<].*\\)|\\$?\\{\\{.*}}|\\{%.*%}|<%.*%>"

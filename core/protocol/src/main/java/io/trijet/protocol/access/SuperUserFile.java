@@ -29,26 +29,26 @@ public sealed interface SuperUserFile {
     }
 
     /// It was not done.
-    record Refused(String why) implements SuperUserFile {
+    record Rejected(String why) implements SuperUserFile {
         @Override
         public String text() {
-            return REFUSED + why + "\n";
+            return REJECTED + why + "\n";
         }
     }
 
     String TAKEN = "taken";
-    String REFUSED = "refused: ";
+    String REJECTED = "refused: ";
 
     String text();
 
     static SuperUserFile parse(String text) {
         var line = text.strip();
         if (line.equals(TAKEN)) return new Taken();
-        if (line.startsWith(REFUSED)) return new Refused(line.substring(REFUSED.length()));
+        if (line.startsWith(REJECTED)) return new Rejected(line.substring(REJECTED.length()));
         try {
             return new Wanted(Credentials.parse(text));
         } catch (IllegalArgumentException e) {
-            return new Refused(String.valueOf(e.getMessage()));
+            return new Rejected(String.valueOf(e.getMessage()));
         }
     }
 }

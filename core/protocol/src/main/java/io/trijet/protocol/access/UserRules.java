@@ -27,7 +27,8 @@ public final class UserRules {
                 && name.chars().allMatch(c -> c > ' ' && c < 127 && c != ':' && c != ',');
         return isName
                 ? Optional.empty()
-                : Optional.of("a user or role name must consist of 1 to " + MAX_NAME_CHARS + " printable ASCII characters other than space, comma and colon");
+                : Optional.of("a user or role name must consist of 1 to " + MAX_NAME_CHARS
+                        + " printable ASCII characters other than space, comma and colon");
     }
 
     public static Optional<String> secretFault(String secret) {

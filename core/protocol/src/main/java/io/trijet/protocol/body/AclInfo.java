@@ -85,7 +85,8 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
     public static PolicyEntry entry(String resource, List<String> actions, List<String> sources, String decision) {
         var pattern = ResourcePattern.of(resource)
                 .orElseThrow(
-                        () -> new MalformedJsonException("a resource must be Topic:name, Group:name or Cluster:name," + " with a trailing * to match a prefix, or * for everything; was '" + resource + "'"));
+                        () -> new MalformedJsonException("a resource must be Topic:name, Group:name or Cluster:name,"
+                                + " with a trailing * to match a prefix, or * for everything; was '" + resource + "'"));
         if (actions.isEmpty()) throw new MalformedJsonException("the policy for " + resource + " has no actions");
         boolean isAllowed = decision.equalsIgnoreCase("Allow");
         if (!isAllowed && !decision.equalsIgnoreCase("Deny"))

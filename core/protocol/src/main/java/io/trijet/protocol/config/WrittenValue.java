@@ -32,8 +32,8 @@ public final class WrittenValue {
         var trimmed = trim(text);
         var quoted = QUOTED.matcher(trimmed);
         if (!quoted.matches() && hasDirectoryOfComment(trimmed, exists))
-            throw new IllegalArgumentException(
-                    "the text after '#' may be a comment or part of the path:" + " move a comment to its own line, or put the path in quotes");
+            throw new IllegalArgumentException("the text after '#' may be a comment or part of the path:"
+                    + " move a comment to its own line, or put the path in quotes");
         var path = plain(text);
         if (path.equals("~") || path.startsWith("~/")) path = home + path.substring(1);
         path = path.replace("${user.home}", home).replace("${HOME}", home);

@@ -40,11 +40,13 @@ public final class BatchBody {
 
     private static Part readPart(MemorySegment batch, long at, long size) {
         long bodyBytes = batch.get(INT, at + 16);
-        if (bodyBytes < 0 || bodyBytes > size - FIXED_BYTES) throw malformed(at, "invalid body length of " + bodyBytes + " bytes");
+        if (bodyBytes < 0 || bodyBytes > size - FIXED_BYTES)
+            throw malformed(at, "invalid body length of " + bodyBytes + " bytes");
         long propertiesAt = at + 20 + bodyBytes;
         long propertiesBytes = batch.get(SHORT, propertiesAt);
         if (propertiesBytes != size - FIXED_BYTES - bodyBytes)
-            throw malformed(at, "invalid properties length of " + propertiesBytes + " bytes in a message of size " + size);
+            throw malformed(
+                    at, "invalid properties length of " + propertiesBytes + " bytes in a message of size " + size);
         return new Part(
                 batch.get(INT, at + 12),
                 batch.asSlice(at + 20, bodyBytes),

@@ -56,7 +56,7 @@ public final class MessageCodec {
     }
 
     /// Writes the message at `at` and returns the position after it. The topic must be ASCII, as valid names are.
-    public static long encode(MemorySegment target, long at, MessageDraft message, Placement placement) {
+    public static long encode(MemorySegment target, long at, MessageDraft message, MessagePlacement placement) {
         assert message.properties().encodedBytes() <= MessageProperties.MAX_BYTES : "properties too long";
         int size = size(message, placement.storeHost());
         boolean v2 = message.topic().length() > MAX_TOPIC_V1;
@@ -250,7 +250,8 @@ public final class MessageCodec {
         long available = bytes.byteSize() - at;
         if (at < 0 || available < FIXED_BYTES) throw malformed(at, "only " + available + " bytes are left");
         long size = bytes.get(INT, at);
-        if (size < FIXED_BYTES || size > available) throw malformed(at, "invalid size " + size + "; bytes available: " + available);
+        if (size < FIXED_BYTES || size > available)
+            throw malformed(at, "invalid size " + size + "; bytes available: " + available);
         int magic = bytes.get(INT, at + MAGIC);
         if (magic != MAGIC_V1 && magic != MAGIC_V2) throw malformed(at, "magic " + Integer.toHexString(magic));
         long end = at + size;

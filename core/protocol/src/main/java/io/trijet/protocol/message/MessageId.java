@@ -26,7 +26,8 @@ public record MessageId(WireHost storeHost, long physicalOffset) {
         int ipBytes = text.length() / 2 - PORT_AND_OFFSET_BYTES;
         boolean knownLength = ipBytes == WireHost.IPV4_BYTES || ipBytes == WireHost.IPV6_BYTES;
         if (!knownLength || text.length() % 2 != 0)
-            throw new IllegalArgumentException("a message id must have 32 or 56 hexadecimal digits, was '" + text + "'");
+            throw new IllegalArgumentException(
+                    "a message id must have 32 or 56 hexadecimal digits, was '" + text + "'");
         var ip = HEX.parseHex(text.substring(0, 2 * ipBytes));
         int port = HexFormat.fromHexDigits(text, 2 * ipBytes, 2 * ipBytes + 8);
         return new MessageId(

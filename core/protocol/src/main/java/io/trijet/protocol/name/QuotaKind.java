@@ -33,7 +33,7 @@ public enum QuotaKind {
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final String UNLIMITED_TEXT = "unlimited";
-    private static final long MOST = 1_000_000_000_000L;
+    private static final long MAX = 1_000_000_000_000L;
     private static final Pattern VALUE = Pattern.compile("([^/]*)(/s)?");
 
     private final String option;
@@ -99,12 +99,13 @@ public enum QuotaKind {
         } catch (IllegalArgumentException _) {
             throw unreadable(text);
         }
-        if (value < 1 || value > MOST) throw unreadable(text);
+        if (value < 1 || value > MAX) throw unreadable(text);
         return value;
     }
 
     private IllegalArgumentException unreadable(String text) {
-        return new IllegalArgumentException("'" + text + "' is not a valid value for " + key() + ": expected a value from 1 to " + MOST + " " + unit.examples + ", or " + UNLIMITED_TEXT);
+        return new IllegalArgumentException("'" + text + "' is not a valid value for " + key()
+                + ": expected a value from 1 to " + MAX + " " + unit.examples + ", or " + UNLIMITED_TEXT);
     }
 
     public String text(long value) {

@@ -33,7 +33,7 @@ final class MessageCodecTest {
         return new MessageDraft(topic, 3, 0, 0, 1_700_000_000_000L, born, 0, 0, properties, body);
     }
 
-    private static MemorySegment encode(MessageDraft draft, Placement placement) {
+    private static MemorySegment encode(MessageDraft draft, MessagePlacement placement) {
         int size = MessageCodec.size(draft, placement.storeHost());
         var target = MemorySegment.ofArray(new byte[size + 24]);
         assertThat(MessageCodec.encode(target, 16, draft, placement)).isEqualTo(16L + size);
@@ -43,7 +43,7 @@ final class MessageCodecTest {
     @Test
     void the_golden_message_is_written_and_read() {
         var golden = HexFormat.of().parseHex(GOLDEN);
-        var placement = new Placement(5, 4096, 1_700_000_000_001L, STORE);
+        var placement = new MessagePlacement(5, 4096, 1_700_000_000_001L, STORE);
         var written = encode(draft("T", BORN, HELLO), placement);
         assertThat(HexFormat.of().formatHex(written.toArray(ValueLayout.JAVA_BYTE)))
                 .isEqualTo(GOLDEN);
@@ -84,7 +84,7 @@ final class MessageCodecTest {
                     random.nextInt(1000),
                     MessageProperties.of(Map.of("KEYS", "k" + i, "\u4e2d", "\u00e9")),
                     MemorySegment.ofArray(body));
-            var placement = new Placement(random.nextLong(1 << 30), random.nextLong(1L << 60), i, store);
+            var placement = new MessagePlacement(random.nextLong(1 << 30), random.nextLong(1L << 60), i, store);
             var bytes = encode(draft, placement);
 
             var official = MessageDecoder.decode(
@@ -136,7 +136,7 @@ final class MessageCodecTest {
 
     @Test
     void messages_lie_back_to_back_and_are_read_one_by_one() {
-        var first = encode(draft("T", BORN, HELLO), new Placement(5, 4096, 1, STORE));
+        var first = encode(draft("T", BORN, HELLO), new MessagePlacement(5, 4096, 1, STORE));
         var both = MemorySegment.ofArray(new byte[(int) first.byteSize() * 2]);
         MemorySegment.copy(first, 0, both, 0, first.byteSize());
         MemorySegment.copy(first, 0, both, first.byteSize(), first.byteSize());
@@ -154,7 +154,8 @@ final class MessageCodecTest {
         try (var arena = java.lang.foreign.Arena.ofConfined()) {
             var body = arena.allocate(5).copyFrom(HELLO);
             var target = arena.allocate(112);
-            MessageCodec.encode(target, 0, draft("T", BORN, body), new Placement(5, 4096, 1_700_000_000_001L, STORE));
+            MessageCodec.encode(
+                    target, 0, draft("T", BORN, body), new MessagePlacement(5, 4096, 1_700_000_000_001L, STORE));
             assertThat(HexFormat.of().formatHex(target.toArray(ValueLayout.JAVA_BYTE)))
                     .isEqualTo(GOLDEN);
         }

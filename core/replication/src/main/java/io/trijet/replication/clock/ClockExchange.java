@@ -23,7 +23,7 @@ final class ClockExchange implements Network.Receiver {
     /// No shard can have this name.
     static final String CHANNEL = "wall clocks";
 
-    private static final int MOST_QUESTIONS = 10;
+    private static final int MAX_REQUESTS = 10;
     private static final long SLOWEST_ANSWER_NANOS = 500_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -39,8 +39,8 @@ final class ClockExchange implements Network.Receiver {
     private record Peer(int unanswered, Optional<Long> originMillis, Optional<Long> knownOrigin) {
         private static final Peer NEW = new Peer(0, Optional.empty(), Optional.empty());
 
-        private Peer after(int questions) {
-            return new Peer(questions, originMillis, knownOrigin);
+        private Peer after(int requests) {
+            return new Peer(requests, originMillis, knownOrigin);
         }
     }
 
@@ -75,7 +75,7 @@ final class ClockExchange implements Network.Receiver {
     boolean haveAllAnswered() {
         return !connected.isEmpty()
                 && connected.values().stream()
-                        .allMatch(peer -> peer.originMillis.isPresent() || peer.unanswered >= MOST_QUESTIONS);
+                        .allMatch(peer -> peer.originMillis.isPresent() || peer.unanswered >= MAX_REQUESTS);
     }
 
     void askAll() {
@@ -84,13 +84,13 @@ final class ClockExchange implements Network.Receiver {
 
     private void ask(NodeId member) {
         var peer = connected.getOrDefault(member, Peer.NEW);
-        if (peer.unanswered >= MOST_QUESTIONS) return;
+        if (peer.unanswered >= MAX_REQUESTS) return;
         connected.put(member, peer.after(peer.unanswered + 1));
         send(member, true, clock.nanos());
     }
 
-    private void send(NodeId member, boolean isQuestion, long askedNanos) {
-        var message = new ClockMessage(isQuestion, askedNanos, clock.wallMillis(), knownMillis.get());
+    private void send(NodeId member, boolean isRequest, long askedNanos) {
+        var message = new ClockMessage(isRequest, askedNanos, clock.wallMillis(), knownMillis.get());
         network.send(member, CHANNEL, message.encode(), MemorySegment.NULL);
     }
 
@@ -99,7 +99,7 @@ final class ClockExchange implements Network.Receiver {
         var message = ClockMessage.decode(bytes);
         if (message.isEmpty()) {
             meter.add(ReplicationMetric.MALFORMED, 1);
-        } else if (message.get().isQuestion()) {
+        } else if (message.get().isRequest()) {
             send(from, false, message.get().askedNanos());
             // It speaks this: it may have been asked in vain while it was starved.
             connected.computeIfPresent(from, (_, peer) -> peer.after(0));
@@ -116,11 +116,11 @@ final class ClockExchange implements Network.Receiver {
         boolean isExact = tookNanos <= SLOWEST_ANSWER_NANOS;
         long sentMillis = (now - tookNanos / 2) / NANOS_PER_MILLI;
         var known = answer.knownMillis();
-        var told = new Peer(
+        var reported = new Peer(
                 0,
                 Optional.of(answer.wallMillis() - sentMillis),
                 known.isPresent() ? Optional.of(known.getAsLong() - sentMillis) : Optional.empty());
-        connected.put(from, isExact ? told : peer.after(0));
+        connected.put(from, isExact ? reported : peer.after(0));
         if (isExact) whenAnswered.run();
     }
 

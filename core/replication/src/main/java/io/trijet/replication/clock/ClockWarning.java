@@ -30,14 +30,16 @@ record ClockWarning(Kind kind, String text) {
             var apart = "the clock shows " + date(shownMillis) + ", " + length(Math.abs(aheadMillis))
                     + (aheadMillis > 0 ? " ahead of " : " behind ");
             return isAgreed
-                    ? new ClockWarning(Kind.APART, apart + "the other members' clocks: it is ignored until you correct it")
+                    ? new ClockWarning(
+                            Kind.APART, apart + "the other members' clocks: it is ignored until you correct it")
                     : new ClockWarning(
                             Kind.DOUBTED, apart + "the time that this node has observed: correct it; " + CONFIRM);
         }
         if (gapMillis < LONG_GAP.toMillis()) return new ClockWarning(Kind.NONE, "");
         return new ClockWarning(
                 Kind.UNCONFIRMED,
-                "the clock shows " + date(shownMillis) + ", which implies that this node was down for " + length(gapMillis) + ": deletion of messages by age is delayed by that long; " + CONFIRM);
+                "the clock shows " + date(shownMillis) + ", which implies that this node was down for "
+                        + length(gapMillis) + ": deletion of messages by age is delayed by that long; " + CONFIRM);
     }
 
     private static String date(long millis) {

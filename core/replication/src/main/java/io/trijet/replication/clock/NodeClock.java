@@ -32,7 +32,7 @@ public final class NodeClock implements Clock {
     private static final String FILE = "CLOCK";
     private static final int SLOT_DISTANCE = 2048;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final int SECONDS_PER_QUESTION = 2;
+    private static final int SECONDS_PER_REQUEST = 2;
     private static final int SECONDS_PER_SAVE = 30;
 
     private final Environment environment;
@@ -106,7 +106,7 @@ public final class NodeClock implements Clock {
 
     private void tick() {
         if (isClosed) return;
-        if (seconds % SECONDS_PER_QUESTION == 0) exchange.askAll();
+        if (seconds % SECONDS_PER_REQUEST == 0) exchange.askAll();
         decide();
         warn();
         if (seconds % SECONDS_PER_SAVE == 0) save();
@@ -118,8 +118,8 @@ public final class NodeClock implements Clock {
         long nanos = wall.nanos();
         long own = ownOrigin(nanos);
         var agreed = ClockAgreement.of(own, exchange.origins(), members.getAsInt());
-        boolean isTold = agreed.isEmpty() && !isKnown;
-        var right = isTold ? ClockAgreement.ofKnown(exchange.knownOrigins()) : agreed;
+        boolean isReported = agreed.isEmpty() && !isKnown;
+        var right = isReported ? ClockAgreement.ofKnown(exchange.knownOrigins()) : agreed;
         long before = time.choice().used();
         var seen = new ClockRule.Seen(own, right, isKnown, time.certainOrigin(nanos), nanos);
         var choice = ClockRule.next(time.choice(), seen);
@@ -181,22 +181,22 @@ public final class NodeClock implements Clock {
         return Optional.of(warning().text()).filter(text -> !text.isEmpty());
     }
 
-    /// An operator confirms that this node's wall clock is correct. `refusal` receives, on the lane `node`, the
+    /// An operator confirms that this node's wall clock is correct. `rejection` receives, on the lane `node`, the
     /// reason why the confirmation is rejected; empty if it is accepted. Any thread.
-    public void confirm(Consumer<Optional<String>> refusal) {
+    public void confirm(Consumer<Optional<String>> rejection) {
         lane.post(() -> {
             long nanos = wall.nanos();
             long own = ownOrigin(nanos);
             decide();
             if (isAgreed && time.choice().used() != own) {
-                refusal.accept(trouble());
+                rejection.accept(trouble());
                 return;
             }
             time = TimeInUse.known(ClockRule.Choice.of(own, own, nanos), List.of(), nanos);
             isKnown = true;
             save();
             warn();
-            refusal.accept(Optional.empty());
+            rejection.accept(Optional.empty());
         });
     }
 

@@ -79,7 +79,7 @@ public final class FailureDetector {
         environment.network().onReceive(CHANNEL, lane, new Incoming());
         lane.post(() -> {
             long now = environment.clock().nanos();
-            watched.values().forEach(member -> member.heardNanos = now);
+            watched.values().forEach(member -> member.lastContactNanos = now);
             tick(now);
         });
     }
@@ -221,20 +221,20 @@ public final class FailureDetector {
         sequence++;
         var leads = ownClaims.get().stream()
                 .map(claim -> new NodeHeartbeat.Lead(
-                        claim.term(), claim.leader().map(this::told).orElse(NodeHeartbeat.NOBODY)))
+                        claim.term(), claim.leader().map(this::reported).orElse(NodeHeartbeat.NOBODY)))
                 .toList();
         var heartbeat = new NodeHeartbeat(
-                told(), membership.numberOf(membership.self()), fingerprint, boot, sequence, leads, trouble());
+                reported(), membership.numberOf(membership.self()), fingerprint, boot, sequence, leads, trouble());
         var bytes = heartbeat.encode();
         for (var member : watched.keySet()) environment.network().send(member, CHANNEL, bytes, NOTHING);
     }
 
-    private int told(NodeId leader) {
+    private int reported(NodeId leader) {
         int number = membership.numberOf(leader);
         return number < 0 ? NodeHeartbeat.NOBODY : number;
     }
 
-    private NodeHeartbeat.Intent told() {
+    private NodeHeartbeat.Intent reported() {
         return intent == NodeHeartbeat.Intent.STAYS && !unfit.isEmpty() ? NodeHeartbeat.Intent.YIELDS : intent;
     }
 
@@ -272,7 +272,7 @@ public final class FailureDetector {
             if (state == State.SUSPECT) environment.meter().add(ReplicationMetric.SUSPECTED, 1);
             if (state == State.DOWN) environment.meter().add(ReplicationMetric.DECLARED_DOWN, 1);
         }
-        var health = new MemberHealth(state, judgement.reason(), about.heardNanos);
+        var health = new MemberHealth(state, judgement.reason(), about.lastContactNanos);
         for (var subscription : subscriptions)
             subscription.lane().post(() -> subscription.listener().changed(member, health));
     }
@@ -283,7 +283,9 @@ public final class FailureDetector {
             var about = watched.get(member);
             if (about == null) next.put(member, own());
             else
-                next.put(member, new MemberHealth(about.judgement.state(), about.judgement.reason(), about.heardNanos));
+                next.put(
+                        member,
+                        new MemberHealth(about.judgement.state(), about.judgement.reason(), about.lastContactNanos));
         }
         picture = Collections.unmodifiableSequencedMap(next);
         var said = new HashMap<NodeId, List<LeaderClaim>>();
@@ -292,7 +294,7 @@ public final class FailureDetector {
         });
         claims = said;
         var leadNothing = new HashMap<NodeId, String>();
-        if (told() == NodeHeartbeat.Intent.YIELDS)
+        if (reported() == NodeHeartbeat.Intent.YIELDS)
             leadNothing.put(
                     membership.self(),
                     unfit.isEmpty() ? STOPPED_SOON : unfit.firstEntry().getValue());
@@ -325,7 +327,7 @@ public final class FailureDetector {
 
     /// Observations of one member.
     private static final class Watched {
-        long heardNanos;
+        long lastContactNanos;
         long asleepNanos;
         long brokenNanos;
         boolean broken;
@@ -341,7 +343,7 @@ public final class FailureDetector {
         private final long downNanos;
 
         Watched(long now, long downNanos) {
-            heardNanos = now;
+            lastContactNanos = now;
             this.downNanos = downNanos;
             patience = new TimeoutScale(downNanos);
         }
@@ -353,7 +355,7 @@ public final class FailureDetector {
         }
 
         private long silentNanos(long now) {
-            return Math.max(0, now - heardNanos - asleepNanos);
+            return Math.max(0, now - lastContactNanos - asleepNanos);
         }
 
         boolean hasLeft() {
@@ -361,7 +363,7 @@ public final class FailureDetector {
         }
 
         /// False for a heartbeat that is older than one already received.
-        boolean hear(NodeHeartbeat heartbeat, long now) {
+        boolean receive(NodeHeartbeat heartbeat, long now) {
             boolean late = everHeard && heartbeat.boot() == boot && heartbeat.sequence() <= sequence;
             if (late) return false;
             // The same process, on the same connection: it was there all the time.
@@ -370,7 +372,7 @@ public final class FailureDetector {
             boot = heartbeat.boot();
             sequence = heartbeat.sequence();
             everHeard = true;
-            heardNanos = now;
+            lastContactNanos = now;
             asleepNanos = 0;
             broken = false;
             intent = heartbeat.intent();
@@ -395,7 +397,7 @@ public final class FailureDetector {
             } else {
                 long now = environment.clock().nanos();
                 var before = member.intent;
-                if (member.hear(heartbeat.get(), now)) {
+                if (member.receive(heartbeat.get(), now)) {
                     member.claims = claims(heartbeat.get());
                     judge(now);
                     if (member.intent != before) publish();

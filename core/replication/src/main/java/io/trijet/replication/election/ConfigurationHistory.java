@@ -11,7 +11,7 @@ import io.trijet.replication.wire.BigEndianReader;
 import io.trijet.replication.wire.BigEndianWriter;
 import io.trijet.replication.wire.LoggedConfiguration;
 import io.trijet.replication.wire.MalformedMemberMessageException;
-import io.trijet.storage.MirroredValue;
+import io.trijet.storage.DuplicatedValue;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordReader;
@@ -38,14 +38,14 @@ public final class ConfigurationHistory {
     private static final String FILE = "configuration";
 
     private final Membership membership;
-    private final MirroredValue file;
+    private final DuplicatedValue file;
     private LoggedConfiguration settled;
     private Optional<LoggedConfiguration> latest = Optional.empty();
 
     /// `logEnd`: what the log has not got, because the process ended before it was written, does not hold.
     public ConfigurationHistory(Disk memory, Membership membership, long logEnd) throws IOException {
         this.membership = membership;
-        file = MirroredValue.open(memory, FILE);
+        file = DuplicatedValue.open(memory, FILE);
         settled = formedWith(membership);
         if (file.value().isPresent()) read(file.value().get());
         // Now there is room for it on the disk, which there may not be when the voters change.
@@ -58,10 +58,10 @@ public final class ConfigurationHistory {
     public static void beginAt(Disk memory, List<NodeId> members, long term, long end) throws IOException {
         var names = members.stream().map(NodeId::name).toList();
         var all = VotingConfiguration.ofFirst(members.size()).endingAt(end);
-        var to = new BigEndianWriter(MirroredValue.MAX_BYTES).putByte(1);
+        var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES).putByte(1);
         // Newer than any record in that log, and older than all of this cluster's.
         new LoggedConfiguration(term + 1, all, names).write(to);
-        MirroredValue.open(memory, FILE).write(to.written().toArray(ValueLayout.JAVA_BYTE));
+        DuplicatedValue.open(memory, FILE).write(to.written().toArray(ValueLayout.JAVA_BYTE));
     }
 
     /// What holds until another one is logged; not known to a directory that came later.
@@ -163,10 +163,10 @@ public final class ConfigurationHistory {
     }
 
     /// Another member knows this to be committed. True if another configuration holds now.
-    public boolean learn(LoggedConfiguration told) throws IOException {
-        if (!told.isNewerThan(settled)) return false;
-        boolean isChanged = latest.isEmpty() || told.isNewerThan(latest.get());
-        settled = checked(told);
+    public boolean learn(LoggedConfiguration reported) throws IOException {
+        if (!reported.isNewerThan(settled)) return false;
+        boolean isChanged = latest.isEmpty() || reported.isNewerThan(latest.get());
+        settled = checked(reported);
         if (isChanged) latest = Optional.empty();
         save();
         return isChanged;
@@ -176,17 +176,19 @@ public final class ConfigurationHistory {
         var own = membership.names();
         for (int number = 0; number < Math.min(own.size(), found.names().size()); number++) {
             var name = own.get(number);
-            var told = found.names().get(number);
+            var reported = found.names().get(number);
             // Nobody else is ever given the number of one that has left.
-            if (!name.isEmpty() && !told.isEmpty() && !name.equals(told))
+            if (!name.isEmpty() && !reported.isEmpty() && !name.equals(reported))
                 throw new IOException(
-                        "the cluster numbers its members " + found.names() + ", but this node numbers them " + own + ": list 'members' in the same order as on the other nodes. If nodes were" + " added on both sides of a forced recovery, give this node a new data directory");
+                        "the cluster numbers its members " + found.names() + ", but this node numbers them " + own
+                                + ": list 'members' in the same order as on the other nodes. If nodes were"
+                                + " added on both sides of a forced recovery, give this node a new data directory");
         }
         return found;
     }
 
     private void save() throws IOException {
-        var to = new BigEndianWriter(MirroredValue.MAX_BYTES).putByte(latest.isPresent() ? 2 : 1);
+        var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES).putByte(latest.isPresent() ? 2 : 1);
         settled.write(to);
         latest.ifPresent(newer -> newer.write(to));
         file.write(to.written().toArray(ValueLayout.JAVA_BYTE));

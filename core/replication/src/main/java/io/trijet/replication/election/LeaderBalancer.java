@@ -23,7 +23,7 @@ public final class LeaderBalancer {
     private final Sites sites;
 
     /// Member that should lead instead. `why`, for people: a phrase.
-    public record Wish(NodeId to, String why) {}
+    public record Transfer(NodeId to, String why) {}
 
     public LeaderBalancer(
             Membership membership,
@@ -41,21 +41,21 @@ public final class LeaderBalancer {
     /// `isCalm`: no leader was replaced early recently; otherwise leadership moves only off a node that is yielding
     /// all leadership. `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if
     /// there was none.
-    public Optional<Wish> due(LeaderRole leading, boolean isCalm, long changedNanos, long nowNanos) {
+    public Optional<Transfer> due(LeaderRole leading, boolean isCalm, long changedNanos, long nowNanos) {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();
         if (detector.yields(self))
             return heir(leading, Integer.MAX_VALUE, true)
                     .or(() -> heir(leading, Integer.MAX_VALUE, false))
-                    .map(to -> new Wish(to, self + " is yielding all leadership: " + detector.whyYields(self)));
+                    .map(to -> new Transfer(to, self + " is yielding all leadership: " + detector.whyYields(self)));
         if (!isCalm) return Optional.empty();
         boolean isInLeaderZone = sites.isInLeaderZone(self);
         var nearer = isInLeaderZone ? Optional.<NodeId>empty() : heir(leading, Integer.MAX_VALUE, true);
-        if (nearer.isPresent()) return Optional.of(new Wish(nearer.get(), self + " is not in leader-zones"));
+        if (nearer.isPresent()) return Optional.of(new Transfer(nearer.get(), self + " is not in leader-zones"));
         // It must be better off afterwards than this node is now.
         if (leaderCounts.isTooMuch())
             return heir(leading, leaderCounts.of(self) - 1, isInLeaderZone)
-                    .map(to -> new Wish(to, self + " led too many broker names"));
+                    .map(to -> new Transfer(to, self + " led too many broker names"));
         return Optional.empty();
     }
 

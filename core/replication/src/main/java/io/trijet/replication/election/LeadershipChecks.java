@@ -23,7 +23,7 @@ public final class LeadershipChecks {
         if (asked != null) asked.then().run();
     }
 
-    public void refused(long token) {
+    public void rejected(long token) {
         var asked = waiting.remove(token);
         if (asked != null) asked.otherwise().run();
     }

@@ -18,7 +18,7 @@ public final class PendingTransfers {
     private long lastNanos = Long.MIN_VALUE;
 
     private record Wanted(NodeId to, String why, long deadlineNanos, Consumer<TransferOutcome> outcome) {
-        Wanted alsoTelling(Consumer<TransferOutcome> another) {
+        Wanted alsoReporting(Consumer<TransferOutcome> another) {
             return new Wanted(to, why, deadlineNanos, outcome.andThen(another));
         }
     }
@@ -40,14 +40,15 @@ public final class PendingTransfers {
 
     /// Another caller requests the transfer that is in progress: both receive its outcome.
     public void join(Consumer<TransferOutcome> outcome) {
-        wanted = wanted.map(one -> one.alsoTelling(outcome));
+        wanted = wanted.map(one -> one.alsoReporting(outcome));
     }
 
     /// This member becomes the leader, which a caller may just have requested. If it had been transferring
     /// leadership away, that transfer failed.
     public void leads(long nowNanos) {
         lastNanos = nowNanos;
-        finish(new TransferOutcome.Refused("the transfer target did not win the election, and this member was re-elected"));
+        finish(new TransferOutcome.Rejected(
+                "the transfer target did not win the election, and this member was re-elected"));
     }
 
     /// When the last one began, or this member began to lead; `Long.MIN_VALUE` if neither happened.
@@ -71,7 +72,7 @@ public final class PendingTransfers {
     /// This member goes on leading.
     public void unfenced(String why) {
         lift();
-        finish(new TransferOutcome.Refused(why));
+        finish(new TransferOutcome.Rejected(why));
     }
 
     /// This member leads no more; `leader` is known or not.
@@ -83,13 +84,13 @@ public final class PendingTransfers {
             local.handedOver(term, to, wanted.get().why());
             finish(new TransferOutcome.Transferred(to, term));
         } else {
-            finish(new TransferOutcome.Refused(leader.get() + " was elected instead"));
+            finish(new TransferOutcome.Rejected(leader.get() + " was elected instead"));
         }
     }
 
     public void tick(long nowNanos, boolean isLeader) {
         if (wanted.isEmpty() || isLeader || nowNanos < wanted.get().deadlineNanos()) return;
-        finish(new TransferOutcome.Refused("this member stepped down, and no new leader is known yet"));
+        finish(new TransferOutcome.Rejected("this member stepped down, and no new leader is known yet"));
     }
 
     private void lift() {
@@ -100,8 +101,8 @@ public final class PendingTransfers {
 
     private void finish(TransferOutcome outcome) {
         if (wanted.isEmpty()) return;
-        var told = wanted.get().outcome();
+        var reported = wanted.get().outcome();
         wanted = Optional.empty();
-        told.accept(outcome);
+        reported.accept(outcome);
     }
 }

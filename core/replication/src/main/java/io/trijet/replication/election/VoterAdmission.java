@@ -65,15 +65,15 @@ public final class VoterAdmission {
     }
 
     /// Another member knows this to be committed.
-    public void learn(Voters told) throws IOException {
-        if (!told.isNewerThan(voters)) return;
-        parts.store().saveVoters(told);
-        voters = told;
+    public void learn(Voters reported) throws IOException {
+        if (!reported.isNewerThan(voters)) return;
+        parts.store().saveVoters(reported);
+        voters = reported;
         logger.info(
                 "broker={} voters=\"{}\" position={} node={}",
                 parts.shard(),
-                Voters.describe(told, membership.names()),
-                told.position(),
+                Voters.describe(reported, membership.names()),
+                reported.position(),
                 membership.self());
     }
 

@@ -42,7 +42,7 @@ public final class AppendReceiver {
     private final CatchUpRounds catchUp = new CatchUpRounds();
     private long link;
     private boolean isAligned;
-    private boolean isCorruptTold;
+    private boolean isCorruptReported;
     private boolean awaitsSnapshot;
     private long leaderSafeEnd;
     /// The last append with new records did not fit on the disk.
@@ -145,7 +145,8 @@ public final class AppendReceiver {
     /// The damaged range ends with what only this member ever had: nobody can give what belongs there.
     private void fetchAgain(LogPoint common) throws IOException {
         parts.local().log().giveUpCorruptRanges(common.position());
-        context.fail(new IOException("the log is damaged around " + common + ", where it diverges from the log of " + from + ": this node stops, and when restarted refetches its log from before the damage"));
+        context.fail(new IOException("the log is damaged around " + common + ", where it diverges from the log of "
+                + from + ": this node stops, and when restarted refetches its log from before the damage"));
     }
 
     private boolean isSame(LogPoint common) throws IOException {
@@ -153,7 +154,9 @@ public final class AppendReceiver {
         var mine = common.position() == log.end() ? log.lastPoint() : log.pointAt(common.position());
         if (mine.equals(common)) return true;
         parts.meter().add(ReplicationMetric.CHAIN_MISMATCHES, 1);
-        context.fail(new IOException("the log of " + from + " has " + common + " where this log has " + mine + ": either the same term was written twice or one of" + " the logs is damaged. 'trijet log verify' shows which. " + DataDirectory.REPLACEMENT));
+        context.fail(new IOException("the log of " + from + " has " + common + " where this log has " + mine
+                + ": either the same term was written twice or one of"
+                + " the logs is damaged. 'trijet log verify' shows which. " + DataDirectory.REPLACEMENT));
         return false;
     }
 
@@ -172,8 +175,10 @@ public final class AppendReceiver {
         boolean isAllowed = mode == ReplicationMode.ASYNC || position >= safeEnd || lossy > termBefore(safeEnd);
         if (isAllowed) return true;
         parts.meter().add(ReplicationMetric.CUTS_REFUSED, 1);
-        context.fail(new IOException(
-                from + " is the leader of term " + term + " and asks to truncate this log to " + position + ", but it is safe up to " + safeEnd + ": acknowledged messages would be lost. Keep this data directory," + " which has them: see recovery.md in the documentation"));
+        context.fail(new IOException(from + " is the leader of term " + term + " and asks to truncate this log to "
+                + position + ", but it is safe up to " + safeEnd
+                + ": acknowledged messages would be lost. Keep this data directory,"
+                + " which has them: see recovery.md in the documentation"));
         return false;
     }
 
@@ -237,9 +242,9 @@ public final class AppendReceiver {
             // The network checked what it carried: these bytes are bad where they come from. Nothing was
             // appended.
             parts.meter().add(ReplicationMetric.DAMAGED_APPENDS, 1);
-            if (!isCorruptTold)
+            if (!isCorruptReported)
                 logger.error("broker={} from={} damaged=\"{}\" term={}", parts.shard(), from, e.getMessage(), term);
-            isCorruptTold = true;
+            isCorruptReported = true;
             context.send(from, new Unsound(term, link, e.position()));
             return;
         }
@@ -303,7 +308,7 @@ public final class AppendReceiver {
         switch (snapshot.take(piece)) {
             case SnapshotReceiver.Taken.More(int offset) ->
                 context.send(from, new SnapshotReceived(term, link, offset));
-            case SnapshotReceiver.Taken.Refused(var why) -> refuse(why);
+            case SnapshotReceiver.Taken.Rejected(var why) -> reject(why);
             case SnapshotReceiver.Taken.Whole(var whole) -> {
                 if (isOvertaken(whole.at())) {
                     answer(Outcome.AGAIN);
@@ -346,7 +351,7 @@ public final class AppendReceiver {
         }
     }
 
-    private void refuse(String why) {
+    private void reject(String why) {
         parts.meter().add(ReplicationMetric.SEEDS_REFUSED, 1);
         logger.error("broker={} from={} snapshot refused=\"{}\" term={}", parts.shard(), from, why, term);
     }

@@ -31,29 +31,29 @@ public final class GenerationExchange {
     private final MemberParts parts;
     private final GenerationStore store;
     private final Set<NodeId> agreeing = new TreeSet<>();
-    private long toldNanos;
+    private long reportedNanos;
     private final SortedMap<NodeId, Conflict> conflicts = new TreeMap<>();
 
     /// A member is in a generation that this one cannot join: a rival, or one for which the disk has no room.
-    private record Conflict(Generation generation, boolean isRival, long heardNanos) {}
+    private record Conflict(Generation generation, boolean isRival, long lastContactNanos) {}
 
     public GenerationExchange(Membership membership, MemberParts parts, GenerationStore store) {
         this.membership = membership;
         this.parts = parts;
         this.store = store;
-        toldNanos = parts.clock().nanos();
+        reportedNanos = parts.clock().nanos();
     }
 
     /// The member has said hello in this generation.
     public void agrees(NodeId member) {
         conflicts.remove(member);
-        if (!store.generation().isFirst() && agreeing.add(member)) tell(member);
+        if (!store.generation().isFirst() && agreeing.add(member)) report(member);
     }
 
     /// The member is, or may be, in another generation.
     public void differs(NodeId member) {
         agreeing.remove(member);
-        if (!store.generation().isFirst()) tell(member);
+        if (!store.generation().isFirst()) report(member);
     }
 
     /// This member has entered another generation.
@@ -63,14 +63,14 @@ public final class GenerationExchange {
     }
 
     public void tick(long nowNanos) {
-        conflicts.values().removeIf(conflict -> nowNanos - conflict.heardNanos > CONFLICT_NANOS);
+        conflicts.values().removeIf(conflict -> nowNanos - conflict.lastContactNanos > CONFLICT_NANOS);
         if (store.generation().isFirst()) return;
-        boolean isRound = store.checkedFrom().isPresent() && nowNanos - toldNanos >= ROUND_NANOS;
-        if (isRound) toldNanos = nowNanos;
-        for (var member : membership.others()) if (isRound || !agreeing.contains(member)) tell(member);
+        boolean isRound = store.checkedFrom().isPresent() && nowNanos - reportedNanos >= ROUND_NANOS;
+        if (isRound) reportedNanos = nowNanos;
+        for (var member : membership.others()) if (isRound || !agreeing.contains(member)) report(member);
     }
 
-    private void tell(NodeId member) {
+    private void report(NodeId member) {
         long term = parts.store().remembered().term();
         parts.channel().send(member, new MemberMessage.GenerationReport(term, store.state()));
     }
@@ -82,7 +82,8 @@ public final class GenerationExchange {
         return rivals.isEmpty()
                 ? conflicts.firstKey()
                         + " performed a forced recovery, and this node's disk is too full to join it: free some space"
-                : "this node and " + rivals + " went through independent forced recoveries and have different messages:" + " choose which to keep with 'trijet recover --keep NODE'";
+                : "this node and " + rivals + " went through independent forced recoveries and have different messages:"
+                        + " choose which to keep with 'trijet recover --keep NODE'";
     }
 
     /// The members that recently reported a rival generation.

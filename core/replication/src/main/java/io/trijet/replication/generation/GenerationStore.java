@@ -8,7 +8,7 @@ import io.trijet.replication.wire.BigEndianReader;
 import io.trijet.replication.wire.BigEndianWriter;
 import io.trijet.replication.wire.GenerationState;
 import io.trijet.replication.wire.MalformedMemberMessageException;
-import io.trijet.storage.MirroredValue;
+import io.trijet.storage.DuplicatedValue;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -36,7 +36,7 @@ public final class GenerationStore {
 
     private final Disk disk;
     private final Clock clock;
-    private final MirroredValue file;
+    private final DuplicatedValue file;
     private GenerationState stored = GenerationState.FIRST;
     private boolean isFounder;
     private long checkUntilNanos;
@@ -44,7 +44,7 @@ public final class GenerationStore {
     public GenerationStore(Disk memory, Clock clock) throws IOException {
         disk = memory;
         this.clock = clock;
-        file = MirroredValue.open(memory, FILE);
+        file = DuplicatedValue.open(memory, FILE);
         if (file.value().isPresent()) read(file.value().get());
         checkUntilNanos = clock.nanos() + CHECK_NANOS;
     }
@@ -103,13 +103,13 @@ public final class GenerationStore {
     }
 
     /// Another member of this generation says how it stands.
-    public void learn(GenerationState told) throws IOException {
+    public void learn(GenerationState reported) throws IOException {
         var next = new GenerationState(
-                generation(), isRestored() || told.isRestored(), stored.checkFrom(), stored.checkNanos());
-        long nanos = Math.min(told.checkNanos(), CHECK_NANOS);
+                generation(), isRestored() || reported.isRestored(), stored.checkFrom(), stored.checkNanos());
+        long nanos = Math.min(reported.checkNanos(), CHECK_NANOS);
         boolean isNews =
-                nanos > checkNanos() + SLACK_NANOS || (checkNanos() > 0 && told.checkFrom() < next.checkFrom());
-        save(isNews && nanos > 0 ? checking(next, told.checkFrom(), Math.max(nanos, checkNanos())) : next);
+                nanos > checkNanos() + SLACK_NANOS || (checkNanos() > 0 && reported.checkFrom() < next.checkFrom());
+        save(isNews && nanos > 0 ? checking(next, reported.checkFrom(), Math.max(nanos, checkNanos())) : next);
     }
 
     private GenerationState checking(GenerationState state, long from, long nanos) {

@@ -34,7 +34,7 @@ public final class ReplicaSurvey {
     private final SortedMap<NodeId, RecoveryRule.Survivor> answers = new TreeMap<>();
     private final Deque<Caller> callers = new ArrayDeque<>();
     private final RandomGenerator randomness;
-    private long question;
+    private long requestNumber;
     private long begunNanos;
 
     public ReplicaSurvey(Membership membership, MemberParts parts, ReplicaContext context, RandomGenerator randomness) {
@@ -55,7 +55,7 @@ public final class ReplicaSurvey {
 
     private void begin() throws IOException {
         answers.clear();
-        question = randomness.nextLong();
+        requestNumber = randomness.nextLong();
         begunNanos = parts.clock().nanos();
         tick(begunNanos);
     }
@@ -68,11 +68,11 @@ public final class ReplicaSurvey {
             return;
         }
         long term = parts.store().remembered().term();
-        for (var member : awaited) context.send(member, new MemberMessage.AskStanding(term, question));
+        for (var member : awaited) context.send(member, new MemberMessage.AskStanding(term, requestNumber));
     }
 
     public void received(NodeId from, MemberMessage.Standing standing) throws IOException {
-        if (callers.isEmpty() || standing.link() != question) return;
+        if (callers.isEmpty() || standing.link() != requestNumber) return;
         answers.put(from, standing.survivor());
         if (awaited().isEmpty()) end();
     }

@@ -237,7 +237,8 @@ public final class FollowerReplicator {
     private void snapshot(long link, Optional<HardStateStore.Snapshot> snapshot) {
         if (snapshot.isEmpty()) {
             logger.error(
-                    "broker={} member={} reason=\"its log cannot be continued" + " from position {} and no usable checkpoint exists\" term={}",
+                    "broker={} member={} reason=\"its log cannot be continued"
+                            + " from position {} and no usable checkpoint exists\" term={}",
                     parts.shard(),
                     to,
                     parts.local().log().startPosition(),
@@ -288,7 +289,7 @@ public final class FollowerReplicator {
             case Resting _, Greeting _, Streaming _ -> null;
         };
         if (from == null) return;
-        if (aligned.cutBytes() > 0) tellCut(aligned);
+        if (aligned.cutBytes() > 0) reportCut(aligned);
         logger.info("broker={} member={} streaming from={} term={}", parts.shard(), to, from, term);
         long onDisk = Math.min(aligned.progress(), from.position());
         var stream = new ReplicationProgress(to, term, aligned.link(), from, onDisk, parts);
@@ -299,7 +300,7 @@ public final class FollowerReplicator {
         ship(parts.clock().nanos());
     }
 
-    private void tellCut(Aligned aligned) {
+    private void reportCut(Aligned aligned) {
         parts.local().countCut(aligned.cutBytes(), aligned.cutMessages());
         logger.warn(
                 "broker={} member={} rejoined with a divergent tail: bytes={} messages={} kept=diverged/ term={}",
@@ -368,16 +369,16 @@ public final class FollowerReplicator {
         return context.isReachable(to);
     }
 
-    void tellSafeEnd() {
+    void reportSafeEnd() {
         if (progress instanceof Streaming(var stream))
-            stream.tellSafeEnd(parts.clock().nanos());
+            stream.reportSafeEnd(parts.clock().nanos());
     }
 
     /// Sends the safe end, unless an append has sent it, or will.
-    void tellSafeEndIfNew() {
+    void reportSafeEndIfNew() {
         if (!(progress instanceof Streaming(var stream)) || !stream.owesSafeEnd()) return;
         parts.meter().add(ReplicationMetric.SAFE_ENDS_TOLD, 1);
-        stream.tellSafeEnd(parts.clock().nanos());
+        stream.reportSafeEnd(parts.clock().nanos());
     }
 
     public long written() {

@@ -39,7 +39,7 @@ public final class LeaderRole implements ReplicaRole {
     private final long[] positions;
     private final ServedWaits awaited = new ServedWaits();
     private Acknowledgement acknowledgement;
-    private boolean isTellingDue;
+    private boolean isReportingDue;
     private boolean hasEnded;
 
     /// `openingEnd` is where the term's opening record ends.
@@ -106,7 +106,7 @@ public final class LeaderRole implements ReplicaRole {
         long safeEnd = rule.safeEnd(parts.local().progress(), positions, count);
         long before = parts.local().safeEnd();
         if (safeEnd >= openingEnd) parts.local().raiseSafe(safeEnd);
-        if (parts.local().safeEnd() > before) tellSoon();
+        if (parts.local().safeEnd() > before) reportSoon();
         judgeAcknowledgement();
     }
 
@@ -118,18 +118,18 @@ public final class LeaderRole implements ReplicaRole {
 
     /// Once per pass, after what the pass appended is known: a follower that outlives this leader shall serve
     /// what was acknowledged.
-    private void tellSoon() {
-        if (isTellingDue) return;
-        isTellingDue = true;
-        parts.lane().defer(this::tellSafeEnd);
+    private void reportSoon() {
+        if (isReportingDue) return;
+        isReportingDue = true;
+        parts.lane().defer(this::reportSafeEnd);
     }
 
-    private void tellSafeEnd() {
-        isTellingDue = false;
+    private void reportSafeEnd() {
+        isReportingDue = false;
         // While records are in flight, the next append or the next advance of the safe end carries the news.
         boolean isQuiet = parts.local().safeEnd() == parts.local().log().end();
         if (hasEnded || parts.local().isDead() || !isQuiet) return;
-        for (var replicator : replicators.values()) replicator.tellSafeEndIfNew();
+        for (var replicator : replicators.values()) replicator.reportSafeEndIfNew();
     }
 
     private void judgeAcknowledgement() {
@@ -152,7 +152,7 @@ public final class LeaderRole implements ReplicaRole {
             case Appended appended -> {
                 replicator(from).appended(appended);
                 progressed();
-                tellServed();
+                reportServed();
             }
             case Aligned aligned -> {
                 replicator(from).aligned(aligned);
@@ -169,7 +169,7 @@ public final class LeaderRole implements ReplicaRole {
     public void tick(long nowNanos) throws IOException {
         for (var replicator : replicators.values()) replicator.tick(nowNanos);
         progressed();
-        tellServed();
+        reportServed();
         measure();
     }
 
@@ -227,15 +227,15 @@ public final class LeaderRole implements ReplicaRole {
         long deadline = parts.clock().nanos() + parts.config().pace().served().toNanos();
         awaited.add(position, deadline, then);
         heartbeat();
-        tellServed();
+        reportServed();
     }
 
     /// Sends a heartbeat with the safe end at once.
     public void heartbeat() {
-        for (var replicator : replicators.values()) replicator.tellSafeEnd();
+        for (var replicator : replicators.values()) replicator.reportSafeEnd();
     }
 
-    private void tellServed() {
+    private void reportServed() {
         if (awaited.isEmpty()) return;
         long served = Long.MAX_VALUE;
         for (var replicator : replicators.values())

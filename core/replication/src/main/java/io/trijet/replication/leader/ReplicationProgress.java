@@ -28,7 +28,7 @@ final class ReplicationProgress {
     private final long link;
     private final MemberParts parts;
     private final ReplicationConfig.Shipping shipping;
-    private final CopyPace copy;
+    private final CatchUpThrottle copy;
     private LogPoint next;
     private long sentEnd;
     private long lastShipmentEnd;
@@ -36,7 +36,7 @@ final class ReplicationProgress {
     private long writtenThere;
     private long onDisk;
     private long served;
-    private long toldSafeEnd;
+    private long reportedSafeEnd;
     private long arrivedNanos;
     private long movedNanos;
     private long sentNanos;
@@ -59,7 +59,7 @@ final class ReplicationProgress {
         this.onDisk = onDisk;
         arrivedNanos = parts.clock().nanos();
         movedNanos = arrivedNanos;
-        copy = new CopyPace(
+        copy = new CatchUpThrottle(
                 shipping.copyBytesPerSecond(), arrivedNanos, parts.local().log().writtenEnd());
     }
 
@@ -163,9 +163,9 @@ final class ReplicationProgress {
     /// Returns how many bytes: none while what comes next is damaged here.
     private int shipChunk(long nowNanos) throws IOException {
         var log = parts.local().log();
-        int most = soundBytes();
-        if (most == 0) return 0;
-        try (var view = log.glance(next.position(), most)) {
+        int max = soundBytes();
+        if (max == 0) return 0;
+        try (var view = log.glance(next.position(), max)) {
             var bytes = view.bytes();
             long end = next.position() + bytes.byteSize();
             var after = pointAt(end);
@@ -183,12 +183,12 @@ final class ReplicationProgress {
 
     /// How much may be shipped before the first damaged record that is known, a chunk at most.
     private int soundBytes() {
-        long most = shipping.chunkBytes();
+        long max = shipping.chunkBytes();
         for (var corruptRange : parts.local().log().corruptRanges()) {
             if (corruptRange.after().position() <= next.position()) continue;
-            most = Math.min(most, Math.max(0, corruptRange.before().position() - next.position()));
+            max = Math.min(max, Math.max(0, corruptRange.before().position() - next.position()));
         }
-        return (int) most;
+        return (int) max;
     }
 
     /// The end's point is at hand; one in the middle has to be looked up. Empty if the record there is damaged.
@@ -205,18 +205,18 @@ final class ReplicationProgress {
 
     private void send(MemorySegment records, long nowNanos) {
         sentNanos = nowNanos;
-        toldSafeEnd = parts.local().safeEnd();
-        parts.channel().send(to, new Append(term, link, next, toldSafeEnd, nowNanos, records));
+        reportedSafeEnd = parts.local().safeEnd();
+        parts.channel().send(to, new Append(term, link, next, reportedSafeEnd, nowNanos, records));
     }
 
     /// True if everything was sent, but not the latest safe end.
     boolean owesSafeEnd() {
-        return toldSafeEnd < parts.local().safeEnd()
+        return reportedSafeEnd < parts.local().safeEnd()
                 && next.position() == parts.local().log().writtenEnd();
     }
 
     /// Sends the safe end now instead of with the next append.
-    void tellSafeEnd(long nowNanos) {
+    void reportSafeEnd(long nowNanos) {
         send(NOTHING, nowNanos);
     }
 

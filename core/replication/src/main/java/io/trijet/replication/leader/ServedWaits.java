@@ -9,14 +9,14 @@ import java.util.ArrayDeque;
 /// timeout, so the oldest completes first. The data is already safe and merely not known everywhere yet, so if too many
 /// responses wait, the oldest is released immediately.
 final class ServedWaits {
-    static final int MOST = 10_000;
+    static final int MAX = 10_000;
 
     private final ArrayDeque<Wait> waits = new ArrayDeque<>();
 
     private record Wait(long position, long deadlineNanos, Runnable then) {}
 
     void add(long position, long deadlineNanos, Runnable then) {
-        if (waits.size() == MOST) waits.remove().then.run();
+        if (waits.size() == MAX) waits.remove().then.run();
         waits.add(new Wait(position, deadlineNanos, then));
     }
 

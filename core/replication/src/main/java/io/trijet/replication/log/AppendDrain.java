@@ -23,9 +23,9 @@ public final class AppendDrain {
     public void check(long nowNanos) {
         if (isDone) return;
         var log = local.log();
-        boolean isForced = log.persistedEnd() == log.end();
+        boolean isFsynced = log.persistedEnd() == log.end();
         boolean isOver = nowNanos >= deadlineNanos;
-        if (!isOver && !(isForced && isShipped.getAsBoolean())) return;
+        if (!isOver && !(isFsynced && isShipped.getAsBoolean())) return;
         isDone = true;
         try {
             local.saveMark();

@@ -55,8 +55,8 @@ final class GroupCommit {
         long sinceNanos = clock.nanos() - beganNanos;
         boolean isEnough = log.end() - asked >= ENOUGH_BYTES;
         boolean isGathering = leads && carried >= GATHER_FROM_BYTES && sinceNanos < gatherNanos && !isEnough;
-        if (!isGathering) force();
-        else if (timer == null) timer = lane.at(beganNanos + gatherNanos, this::forceGathered);
+        if (!isGathering) fsync();
+        else if (timer == null) timer = lane.at(beganNanos + gatherNanos, this::fsyncGathered);
     }
 
     /// True if everything written from `position` on waits for a deferred fsync.
@@ -64,18 +64,18 @@ final class GroupCommit {
         return timer != null && position >= asked;
     }
 
-    private void forceGathered() {
+    private void fsyncGathered() {
         timer = null;
         if (isStopped) return;
         try {
-            force();
+            fsync();
             whenGathered.run();
         } catch (IOException e) {
             failed.accept(e);
         }
     }
 
-    private void force() throws IOException {
+    private void fsync() throws IOException {
         if (timer != null) timer.cancel();
         timer = null;
         beganNanos = clock.nanos();

@@ -52,7 +52,7 @@ public final class ReplicatedLog {
     private final LeadershipHistory history;
     private final ReplicatedState state;
     private final GroupCommit commit;
-    private final ForceTimer forces;
+    private final FsyncTimer fsyncs;
     /// Both are there from `start` on.
     private Replication.@Nullable Listener listener;
     private @Nullable Pass pass;
@@ -60,7 +60,7 @@ public final class ReplicatedLog {
     private boolean leads;
     private boolean isFrozen;
     private boolean isDead;
-    private boolean hasUnforced;
+    private boolean hasUnsynced;
     private boolean hasCaughtUp;
     private final boolean isAlone;
     private String trouble = "";
@@ -72,7 +72,7 @@ public final class ReplicatedLog {
     private long cutBytes;
     private long cutMessages;
     private long markedNanos;
-    private long forcedNanos;
+    private long fsyncedNanos;
 
     /// Listener for what was written and fsynced at the end of a pass.
     public interface Pass {
@@ -96,7 +96,7 @@ public final class ReplicatedLog {
         state = new ReplicatedState(this, parts, store);
         commit = new GroupCommit(
                 log, lane, environment.clock(), config.pace().gather().toNanos(), this::shipGathered, this::fail);
-        forces = new ForceTimer(environment.clock(), parts.sites()::forced);
+        fsyncs = new FsyncTimer(environment.clock(), parts.sites()::fsynced);
         isAlone = parts.membership().others().isEmpty();
         history = new LeadershipHistory(environment.clock(), parts.membership().self());
         watch = new DiskStallDetector(
@@ -104,8 +104,8 @@ public final class ReplicatedLog {
     }
 
     /// Finishes what a crash interrupted and says how far the log is known to be safe.
-    public void start(Replication.Listener told, Pass whenPassEnds) throws IOException {
-        listener = told;
+    public void start(Replication.Listener reported, Pass whenPassEnds) throws IOException {
+        listener = reported;
         pass = whenPassEnds;
         log.onPersisted(new Disk());
         log.startScrubbing();
@@ -226,12 +226,12 @@ public final class ReplicatedLog {
         try {
             log.write();
             if (config.flush() == FlushMode.SYNC) {
-                forces.written(log.end(), log.persistedEnd());
+                fsyncs.written(log.end(), log.persistedEnd());
                 commit.written(leads);
                 pass().written();
             } else {
                 pass().written();
-                hasUnforced = true;
+                hasUnsynced = true;
                 pass().progressed();
             }
         } catch (IOException e) {
@@ -299,11 +299,11 @@ public final class ReplicatedLog {
     public void tick(long nowNanos) throws IOException {
         judgeDisk(nowNanos);
         state.tick();
-        boolean isForceDue = hasUnforced
-                && nowNanos - forcedNanos >= config.pace().flushInterval().toNanos();
-        if (isForceDue) {
-            hasUnforced = false;
-            forcedNanos = nowNanos;
+        boolean isFsyncDue = hasUnsynced
+                && nowNanos - fsyncedNanos >= config.pace().flushInterval().toNanos();
+        if (isFsyncDue) {
+            hasUnsynced = false;
+            fsyncedNanos = nowNanos;
             log.persist();
         }
         boolean isMarkDue = nowNanos - markedNanos >= config.pace().safeMark().toNanos();
@@ -427,7 +427,7 @@ public final class ReplicatedLog {
         @Override
         public void persisted(long persistedEnd) {
             if (isDead) return;
-            forces.persisted(persistedEnd);
+            fsyncs.persisted(persistedEnd);
             try {
                 if (config.flush() == FlushMode.SYNC) pass().progressed();
             } catch (IOException e) {

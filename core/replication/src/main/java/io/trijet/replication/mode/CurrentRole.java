@@ -27,7 +27,7 @@ final class CurrentRole {
     private final MemberParts parts;
     private final ReplicaContext context;
     private ReplicaRole role;
-    private Leadership told = new Leadership.Following(-1, Optional.empty());
+    private Leadership reported = new Leadership.Following(-1, Optional.empty());
 
     /// A member begins as a follower of nobody, in the last term that it knows.
     CurrentRole(ReplicationMode mode, Membership membership, MemberParts parts, ReplicaContext context) {
@@ -89,9 +89,9 @@ final class CurrentRole {
     }
 
     /// Notifies the broker of the leader, if that has changed.
-    void tell(Leadership leadership) {
-        if (leadership.equals(told)) return;
-        told = leadership;
+    void report(Leadership leadership) {
+        if (leadership.equals(reported)) return;
+        reported = leadership;
         parts.local().leadership(leadership);
     }
 }

@@ -36,10 +36,12 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     private static final Logger logger = LoggerFactory.getLogger(FixedLeaderReplication.class);
 
     private static final String ONLY_COPY_DAMAGED =
-            "a part of its log that the other nodes need and never received is damaged," + " so they cannot catch up. Make one of them the leader with 'trijet" + " promote NODE', which discards only data that no other node has";
+            "a part of its log that the other nodes need and never received is damaged,"
+                    + " so they cannot catch up. Make one of them the leader with 'trijet"
+                    + " promote NODE', which discards only data that no other node has";
 
     private final Log log;
-    private boolean hasToldDamage;
+    private boolean hasReportedDamage;
 
     FixedLeaderReplication(ReplicationMode mode, ReplicationParts given, HardStateStore store) throws IOException {
         super(mode, given, store);
@@ -141,7 +143,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         assert lane.isCurrent() : "promote outside of the lane";
         var why = whyNotPromote(acceptDataLoss);
         if (!why.isEmpty()) {
-            outcome.accept(new PromoteOutcome.Refused(why));
+            outcome.accept(new PromoteOutcome.Rejected(why));
         } else if (role() instanceof LeaderRole leading) {
             outcome.accept(new PromoteOutcome.Promoted(leading.leadership().term(), 0, 0));
         } else {
@@ -160,18 +162,22 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         if (!local.state().isHere()) return "this node has not received its broker state yet: promote another node";
         if (!local.isWhole()) return "this node's log is damaged and not repaired yet: promote another node";
         if (!store.remembered().isConfirmed() && !acceptDataLoss)
-            return "this node's disk was replaced or rolled back, and it has not caught up with" + " the other nodes yet: promote another node, or start the missing ones." + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
+            return "this node's disk was replaced or rolled back, and it has not caught up with"
+                    + " the other nodes yet: promote another node, or start the missing ones."
+                    + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
         var unsure = membership.others().stream()
                 .filter(member -> !rollback.isCompared(member))
                 .toList();
         if (!unsure.isEmpty() && !acceptDataLoss)
-            return "this node is waiting for " + unsure + " to confirm that its disk has not lost data: retry the promotion in a moment." + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
+            return "this node is waiting for " + unsure
+                    + " to confirm that its disk has not lost data: retry the promotion in a moment."
+                    + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
         return "";
     }
 
     @Override
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
-        outcome.accept(new TransferOutcome.Refused("in mode " + mode + " promote " + to + " instead"));
+        outcome.accept(new TransferOutcome.Rejected("in mode " + mode + " promote " + to + " instead"));
     }
 
     @Override
@@ -181,11 +187,11 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     }
 
     /// An operator decides who leads instead: no other member can know that what only this one had is not missed.
-    private void tellDamage() {
+    private void reportDamage() {
         boolean isDamaged = isOnlyCopyDamaged();
-        if (isDamaged && !hasToldDamage)
+        if (isDamaged && !hasReportedDamage)
             logger.error("broker={} trouble=\"{}\" node={}", shard, ONLY_COPY_DAMAGED, membership.self());
-        hasToldDamage = isDamaged;
+        hasReportedDamage = isDamaged;
     }
 
     private boolean isOnlyCopyDamaged() {
@@ -220,7 +226,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         handshakes.confirmIfAllAnswered();
         for (var member : handshakes.missing()) greet(member);
         tryToReopen();
-        tellDamage();
+        reportDamage();
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Membership;
 import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.RecoveryStatus;
-import io.trijet.replication.RecoveryWish;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.Sites;
 import io.trijet.replication.election.ConfigurationHistory;
@@ -125,29 +125,30 @@ final class ForcedRecovery {
         }
     }
 
-    private void met(NodeId from, GenerationState told) throws IOException {
-        switch (store.generation().kinOf(told.generation(), raft.term())) {
+    private void met(NodeId from, GenerationState reported) throws IOException {
+        switch (store.generation().kinOf(reported.generation(), raft.term())) {
             case SAME -> {
-                if (store.hasRoom()) store.learn(told);
+                if (store.hasRoom()) store.learn(reported);
                 if (member.parts.channel().directoryIdOf(from).isEmpty()) member.ungreeted(from);
             }
             case ANCESTOR -> exchange.differs(from);
             case DESCENDANT -> {
-                if (store.hasRoom()) join(from, told);
-                else exchange.lacksRoom(from, told.generation());
+                if (store.hasRoom()) join(from, reported);
+                else exchange.lacksRoom(from, reported.generation());
             }
-            case RIVAL -> exchange.metRival(from, told.generation());
+            case RIVAL -> exchange.metRival(from, reported.generation());
         }
     }
 
     /// Consumers may have been given whatever is safe here, also if the founder believed that it had everything.
-    private void join(NodeId from, GenerationState told) throws IOException {
-        var newer = told.generation();
+    private void join(NodeId from, GenerationState reported) throws IOException {
+        var newer = reported.generation();
         long fork = newer.forkAfter(local.log().lastPoint().term());
-        boolean hasMore =
-                local.safeEnd() > fork || (told.checkNanos() > 0 && local.log().end() > fork);
+        boolean hasMore = local.safeEnd() > fork
+                || (reported.checkNanos() > 0 && local.log().end() > fork);
         logger.warn(
-                "broker={} joining the forced recovery reported by" + " {} generation={} fork={} end={} safeEnd={} node={}",
+                "broker={} joining the forced recovery reported by"
+                        + " {} generation={} fork={} end={} safeEnd={} node={}",
                 member.shard,
                 from,
                 newer.number(),
@@ -157,7 +158,7 @@ final class ForcedRecovery {
                 membership.self());
         member.meter.add(ReplicationMetric.GENERATIONS_JOINED, 1);
         store.enter(newer, false, hasMore ? OptionalLong.of(fork) : OptionalLong.empty());
-        store.learn(told);
+        store.learn(reported);
         enter();
     }
 
@@ -204,42 +205,42 @@ final class ForcedRecovery {
 
     // ---- What an operator asks
 
-    void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) throws IOException {
-        var refusal = refusal();
-        if (refusal.isPresent()) outcome.accept(refused(refusal.get()));
-        else survey.ask(answers -> outcome.accept(decide(wish, answers)));
+    void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) throws IOException {
+        var rejection = rejection();
+        if (rejection.isPresent()) outcome.accept(rejected(rejection.get()));
+        else survey.ask(answers -> outcome.accept(decide(request, answers)));
     }
 
     /// A new data directory has not received the cluster's feature level.
-    private Optional<String> refusal() {
+    private Optional<String> rejection() {
         if (survey.isBusy()) return Optional.of("another recovery request is being evaluated: try again");
-        return level.refusal(FeatureLevel.RECOVERY, "forced recoveries")
+        return level.rejection(FeatureLevel.RECOVERY, "forced recoveries")
                 .map(why -> local.log().end() > 0
                         ? why
                         : membership.self() + " has no replica: start a node that has one, or restore a backup");
     }
 
-    private RecoveryOutcome refused(String why) {
-        return RecoveryOutcome.refused(why, store.generation().number());
+    private RecoveryOutcome rejected(String why) {
+        return RecoveryOutcome.rejected(why, store.generation().number());
     }
 
-    private RecoveryOutcome decide(RecoveryWish wish, SortedMap<NodeId, RecoveryRule.Survivor> answers)
+    private RecoveryOutcome decide(RecoveryRequest request, SortedMap<NodeId, RecoveryRule.Survivor> answers)
             throws IOException {
         var rivals = exchange.rivals().keySet();
-        if (rivals.isEmpty() && !exchange.conflict().isEmpty()) return refused(exchange.conflict());
+        if (rivals.isEmpty() && !exchange.conflict().isEmpty()) return rejected(exchange.conflict());
         answers.put(membership.self(), standing());
         var planner =
                 new RecoveryPlanner(member, answers, rivals, store.generation().number());
-        if (!rivals.isEmpty() && !wish.keepsThisSide())
+        if (!rivals.isEmpty() && !request.keepsThisSide())
             return planner.without(RecoveryOutcome.Verdict.CONTESTED, exchange.conflict());
         var survivors = List.copyOf(answers.values());
         var plan = planner.plan(
                 rivals.isEmpty() ? RecoveryRule.judge(survivors, this::zoneOf) : RecoveryRule.overRival(survivors));
-        boolean isWished = !wish.isDryRun() && (wish.acceptsDataLoss() || !plan.mayLose());
+        boolean isRequested = !request.isDryRun() && (request.acceptsDataLoss() || !plan.mayLose());
         boolean isOwn = plan.founder().equals(Optional.of(membership.self()));
         if (plan.verdict() != RecoveryOutcome.Verdict.POSSIBLE || !isOwn) return plan;
-        if (!store.hasRoom()) return refused("the disk of " + membership.self() + " is full: free some space");
-        if (!isWished) return plan;
+        if (!store.hasRoom()) return rejected("the disk of " + membership.self() + " is full: free some space");
+        if (!isRequested) return plan;
         found(plan.mayLose());
         return new RecoveryOutcome(
                 RecoveryOutcome.Verdict.DONE,

@@ -215,7 +215,7 @@ final class RaftDriver {
             case Effect.ChangeRole(var _, long term, var why) -> follow(term, Optional.empty(), why);
             case Effect.Commit _ -> commit();
             case Effect.ReadConfirmed(long token) -> reads.confirmed(token);
-            case Effect.ReadRefused(long token) -> reads.refused(token);
+            case Effect.ReadRejected(long token) -> reads.rejected(token);
             case Effect.Fence _ -> transfers.fenced();
             case Effect.Unfence(var why) -> transfers.unfenced(why);
             case Effect.Fail(var why) -> local.fail(new IOException(why));

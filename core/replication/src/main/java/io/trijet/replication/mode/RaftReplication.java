@@ -10,8 +10,8 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.RecoveryStatus;
-import io.trijet.replication.RecoveryWish;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
@@ -74,7 +74,7 @@ final class RaftReplication extends ReplicatedMember {
     private final RaftDriver raft;
     private final ForcedRecovery recovery;
     private final PendingTransfers transfers;
-    private final LeadHandover handover;
+    private final LeadershipHandover handover;
     private long copiedConfigurations;
     private boolean isHeartbeatDue;
 
@@ -93,12 +93,12 @@ final class RaftReplication extends ReplicatedMember {
         raft = new RaftDriver(
                 this, admission, configurations, transfers, given.environment().randomness());
         recovery = new ForcedRecovery(this, raft, admission, configurations, given);
-        handover = new LeadHandover(
+        handover = new LeadershipHandover(
                 this,
                 raft,
                 transfers,
                 admission,
-                new LeadHandover.Policies(
+                new LeadershipHandover.Policies(
                         leading -> voterChange.successor(leading, configurations.voting(), detector::yields),
                         new PreferredLeaderPolicy(membership, detector, admission, limits.preferred(), sites),
                         new LeaderBalancer(membership, detector, admission, given.leaderCounts(), sites)));
@@ -106,7 +106,8 @@ final class RaftReplication extends ReplicatedMember {
 
     private void checkTerm(long ofLog, long remembered) throws IOException {
         if (ofLog <= remembered) return;
-        throw new IOException(shard + ": the log has records of term " + ofLog + ", but the saved vote has term " + remembered + ": the vote was lost or is stale. " + DataDirectory.REPLACEMENT);
+        throw new IOException(shard + ": the log has records of term " + ofLog + ", but the saved vote has term "
+                + remembered + ": the vote was lost or is stale. " + DataDirectory.REPLACEMENT);
     }
 
     // ---- In time
@@ -173,7 +174,7 @@ final class RaftReplication extends ReplicatedMember {
     }
 
     private void ordinary(NodeId from, MemberMessage message) throws IOException {
-        if (message.term() > raft.term()) raft.step(new Event.HeardTerm(raft.number(from), message.term()));
+        if (message.term() > raft.term()) raft.step(new Event.TermSeen(raft.number(from), message.term()));
         if (message.term() == raft.term()) {
             role().received(from, message);
         } else {
@@ -201,15 +202,15 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
-        outcome.accept(new PromoteOutcome.Refused(
+        outcome.accept(new PromoteOutcome.Rejected(
                 "mode raft elects its leader automatically: use 'trijet leader transfer' to choose another one"));
     }
 
     @Override
-    public void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
+    public void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) {
         assert lane.isCurrent() : "recover outside of the lane";
-        if (isEnded() || isDraining()) outcome.accept(RecoveryOutcome.refused("the node is shutting down", 0));
-        else attempt(() -> recovery.recover(wish, outcome));
+        if (isEnded() || isDraining()) outcome.accept(RecoveryOutcome.rejected("the node is shutting down", 0));
+        else attempt(() -> recovery.recover(request, outcome));
     }
 
     @Override
@@ -290,7 +291,7 @@ final class RaftReplication extends ReplicatedMember {
         var voters = MemberSet.of(founders.keySet().stream().mapToInt(Integer::intValue));
         admission.learn(new Voters(0, directoryIds));
         var voting = VotingConfiguration.of(voters, 0);
-        onVotersTold(new LoggedConfiguration(0, voting, membership.names()));
+        onVotersReported(new LoggedConfiguration(0, voting, membership.names()));
         judgeEligibility();
     }
 
@@ -313,24 +314,24 @@ final class RaftReplication extends ReplicatedMember {
         int number = raft.number(from);
         raft.step(
                 hello.state().leads()
-                        ? new Event.HeardLeader(number, hello.term())
-                        : new Event.HeardTerm(number, hello.term()));
+                        ? new Event.LeaderSeen(number, hello.term())
+                        : new Event.TermSeen(number, hello.term()));
         if (!hello.isAnswer()) handshakes.answer(from, hello);
-        tellVoters(from);
+        reportVoters(from);
         role().hello(from, hello);
         var when = hello.isAnswer() ? probes.when(hello.link()) : OptionalLong.empty();
         if (when.isPresent()) acknowledged(from, hello.term(), when.getAsLong());
     }
 
-    private void tellVoters(NodeId to) {
+    private void reportVoters(NodeId to) {
         var committed = configurations.committed(local.vouchedEnd());
         if (committed.isKnown() && parts.channel().versionOf(to) >= MemberCodec.WITH_CONFIGURATIONS)
             send(to, new ConfigurationReport(raft.term(), committed));
     }
 
     @Override
-    void onVotersTold(LoggedConfiguration told) throws IOException {
-        if (configurations.learn(told)) raft.votersChanged();
+    void onVotersReported(LoggedConfiguration reported) throws IOException {
+        if (configurations.learn(reported)) raft.votersChanged();
     }
 
     @Override
@@ -360,7 +361,7 @@ final class RaftReplication extends ReplicatedMember {
                 raft.decide(new Event.Received(raft.number(from), counts, about));
             }
             case ToFollower _ -> {
-                raft.step(new Event.HeardLeader(raft.number(from), message.term()));
+                raft.step(new Event.LeaderSeen(raft.number(from), message.term()));
                 ordinary(from, message);
             }
             case Appended appended -> {

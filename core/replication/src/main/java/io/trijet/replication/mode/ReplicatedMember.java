@@ -81,7 +81,7 @@ abstract class ReplicatedMember
     final RangeRepair repair;
     private final KeptFetch kept;
     final RollbackDetector rollback;
-    private final TreeSet<NodeId> toldTerm = new TreeSet<>();
+    private final TreeSet<NodeId> reportedTerm = new TreeSet<>();
     final CurrentRole current;
     private final LaneHeartbeat heartbeat;
     private Optional<AppendDrain> drain = Optional.empty();
@@ -133,7 +133,7 @@ abstract class ReplicatedMember
     void onOlderCopy() throws IOException {}
 
     /// Another member says who votes.
-    void onVotersTold(LoggedConfiguration told) throws IOException {}
+    void onVotersReported(LoggedConfiguration reported) throws IOException {}
 
     /// A message about forced recovery.
     void onRecovery(NodeId from, MemberMessage.Recovery message) throws IOException {}
@@ -187,7 +187,7 @@ abstract class ReplicatedMember
 
     private void tick(long now) {
         attempt(() -> {
-            toldTerm.clear();
+            reportedTerm.clear();
             onTick(now);
             role().tick(now);
             local.tick(now);
@@ -230,7 +230,7 @@ abstract class ReplicatedMember
                     onHello(from, hello);
                 }
                 case DirectoryReport report -> rollback.received(from, report);
-                case ConfigurationReport report -> onVotersTold(report.configuration());
+                case ConfigurationReport report -> onVotersReported(report.configuration());
                 case MemberMessage.Recovery recovery -> onRecovery(from, recovery);
                 case FetchRange _, FetchKept _
                 when local.isSuperseded() -> meter.add(ReplicationMetric.OTHER_GENERATION, 1);
@@ -252,7 +252,7 @@ abstract class ReplicatedMember
 
     @Override
     public void ungreeted(NodeId from) {
-        if (!isEnded() && toldTerm.add(from)) greet(from);
+        if (!isEnded() && reportedTerm.add(from)) greet(from);
     }
 
     @Override
@@ -295,7 +295,8 @@ abstract class ReplicatedMember
 
     /// Only where members are elected.
     void onFounded(SortedMap<Integer, String> founders) throws IOException {
-        throw new IllegalStateException("mode " + mode + " cannot add broker names after the cluster is created: " + founders);
+        throw new IllegalStateException(
+                "mode " + mode + " cannot add broker names after the cluster is created: " + founders);
     }
 
     // ---- What the roles ask
@@ -350,7 +351,7 @@ abstract class ReplicatedMember
 
     @Override
     public void leadershipChanged() {
-        current.tell(leadership());
+        current.report(leadership());
     }
 
     @Override
@@ -398,7 +399,8 @@ abstract class ReplicatedMember
             // One that was removed may never come again.
             if (!isHeard && !votingMembers().now().contains(other)) continue;
             if (!isHeard) lacking.add(other + " is not connected");
-            else if (version < level) lacking.add(other + " runs a version that supports only feature level " + version);
+            else if (version < level)
+                lacking.add(other + " runs a version that supports only feature level " + version);
         }
         return lacking;
     }

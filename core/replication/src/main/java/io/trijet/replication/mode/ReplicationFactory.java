@@ -57,7 +57,8 @@ public final class ReplicationFactory {
             case RAFT -> members <= VotingConfiguration.MAX_NUMBERS;
         };
         if (!fits)
-            throw new IllegalArgumentException("mode " + mode + " does not support " + members + " members: single has exactly one, sync needs a replica to wait for, and raft allows at most "
+            throw new IllegalArgumentException("mode " + mode + " does not support " + members
+                    + " members: single has exactly one, sync needs a replica to wait for, and raft allows at most "
                     + VotingConfiguration.MAX_NUMBERS);
     }
 }

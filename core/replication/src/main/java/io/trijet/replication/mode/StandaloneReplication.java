@@ -128,12 +128,12 @@ final class StandaloneReplication implements Replication {
 
     @Override
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
-        outcome.accept(new PromoteOutcome.Refused("mode single has only one node, which is already the leader"));
+        outcome.accept(new PromoteOutcome.Rejected("mode single has only one node, which is already the leader"));
     }
 
     @Override
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
-        outcome.accept(new TransferOutcome.Refused("mode single has only one node, which is already the leader"));
+        outcome.accept(new TransferOutcome.Rejected("mode single has only one node, which is already the leader"));
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class PromotionRule {
         /// `mayLose`: acknowledged messages may be gone. `isLossAccepted`: and an operator said so.
         record Go(boolean mayLose, boolean isLossAccepted) implements Decision {}
 
-        record Refuse(String why) implements Decision {}
+        record Reject(String why) implements Decision {}
     }
 
     public static Decision decide(Facts facts) {
@@ -57,7 +57,9 @@ public final class PromotionRule {
         if (isComplete) return new Decision.Go(false, false);
         if (facts.mode() != ReplicationMode.SYNC) return new Decision.Go(true, false);
         if (facts.cause() == Cause.OPERATOR_ACCEPTING_LOSS) return new Decision.Go(true, true);
-        return new Decision.Refuse("no response from " + names(facts.missing()) + ": acknowledged messages that only they have would be lost. Start one of them and promote" + " again. Only if they are permanently lost: --accept-data-loss discards what only they have");
+        return new Decision.Reject("no response from " + names(facts.missing())
+                + ": acknowledged messages that only they have would be lost. Start one of them and promote"
+                + " again. Only if they are permanently lost: --accept-data-loss discards what only they have");
     }
 
     private static String names(List<NodeId> nodes) {

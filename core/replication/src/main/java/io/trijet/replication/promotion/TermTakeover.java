@@ -165,7 +165,7 @@ public final class TermTakeover implements ReplicaRole {
         switch (PromotionRule.decide(facts)) {
             case Decision.Wait _ -> {}
             case Decision.Go _ -> ask(known);
-            case Decision.Refuse(var why) -> refuse(why);
+            case Decision.Reject(var why) -> reject(why);
         }
     }
 
@@ -211,7 +211,7 @@ public final class TermTakeover implements ReplicaRole {
         switch (PromotionRule.decide(facts)) {
             case Decision.Wait _ -> {}
             case Decision.Go go -> fetch(ask.term(), answers, go);
-            case Decision.Refuse(var why) -> refuse(why);
+            case Decision.Reject(var why) -> reject(why);
         }
     }
 
@@ -268,7 +268,8 @@ public final class TermTakeover implements ReplicaRole {
             moved.nanos = now;
         }
         boolean isStuck = now - moved.nanos >= parts.config().pace().promotion().toNanos();
-        if (isStuck) giveUp("fetching the log tail that only " + receiver.from() + " has made no progress: promote again");
+        if (isStuck)
+            giveUp("fetching the log tail that only " + receiver.from() + " has made no progress: promote again");
     }
 
     private void lead(long term, Decision.Go go) throws IOException {
@@ -287,7 +288,7 @@ public final class TermTakeover implements ReplicaRole {
         outcome.accept(new PromoteOutcome.Promoted(term, lost, lost));
     }
 
-    private void refuse(String why) throws IOException {
+    private void reject(String why) throws IOException {
         parts.meter().add(ReplicationMetric.PROMOTIONS_REFUSED, 1);
         giveUp(why);
     }
@@ -385,7 +386,7 @@ public final class TermTakeover implements ReplicaRole {
     public void end(String why) {
         if (phase instanceof Done) return;
         phase = new Done();
-        outcome.accept(new PromoteOutcome.Refused(why));
+        outcome.accept(new PromoteOutcome.Rejected(why));
     }
 
     private long deadline() {

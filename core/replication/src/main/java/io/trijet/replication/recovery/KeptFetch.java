@@ -10,9 +10,9 @@ import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage.FetchKept;
 import io.trijet.replication.wire.MemberMessage.Kept;
-import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptExchange;
 import io.trijet.storage.kept.KeptExchange.Damaged;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import java.io.IOException;
 import java.util.Optional;
@@ -75,8 +75,8 @@ public final class KeptFetch {
         /// A file is being made durable.
         boolean isBusy;
         /// Files that came damaged.
-        int refused;
-        boolean isFullTold;
+        int rejected;
+        boolean isFullReported;
         /// In a repair: how far the files reach that came from the member that is asked.
         long takenTo;
         /// That member could not confirm the last kept record, and is asked with the log's first one.
@@ -183,7 +183,8 @@ public final class KeptFetch {
         end();
         if (backoff.failed(now.range, now.hasTransferred, nowNanos))
             logger.error(
-                    "broker={} damaged={} until={} cannot repair kept messages: no reachable" + " member has them. Start the other members, and delete nothing on this node",
+                    "broker={} damaged={} until={} cannot repair kept messages: no reachable"
+                            + " member has them. Start the other members, and delete nothing on this node",
                     parts.shard(),
                     now.range.from(),
                     now.range.to());
@@ -238,10 +239,11 @@ public final class KeptFetch {
         }
         long nowNanos = parts.clock().nanos();
         switch (answer.answer()) {
-            case KeptAnswer.Piece piece -> take(now, piece);
-            case KeptAnswer.Whole _, KeptAnswer.Unknown _ when now.isRepair() -> gaveNothing(now, nowNanos);
-            case KeptAnswer.Whole(long end) -> whole(now, end, nowNanos);
-            case KeptAnswer.Unknown() -> {
+            case KeptFetchResponse.Piece piece -> take(now, piece);
+            case KeptFetchResponse.Whole _, KeptFetchResponse.Unknown _
+            when now.isRepair() -> gaveNothing(now, nowNanos);
+            case KeptFetchResponse.Whole(long end) -> whole(now, end, nowNanos);
+            case KeptFetchResponse.Unknown() -> {
                 logger.warn("broker={} kept messages belong to another log and will be fetched again", parts.shard());
                 kept.clear();
                 ask(now, nowNanos);
@@ -271,7 +273,7 @@ public final class KeptFetch {
         }
     }
 
-    private void take(Wanted now, KeptAnswer.Piece piece) throws IOException {
+    private void take(Wanted now, KeptFetchResponse.Piece piece) throws IOException {
         now.isBusy = true;
         Consumer<KeptExchange.Taken> outcome = taken -> {
             now.isBusy = false;
@@ -283,7 +285,7 @@ public final class KeptFetch {
             }
         };
         boolean isLastChance =
-                !now.isRepair() && now.refused >= membership.others().size();
+                !now.isRepair() && now.rejected >= membership.others().size();
         if (now.goal == Goal.FILE) kept.takeCopy(piece, now.range, outcome);
         else kept.take(piece, point(now).end(), isLastChance, outcome);
     }
@@ -299,24 +301,25 @@ public final class KeptFetch {
             case DAMAGED -> {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_REFUSED, 1);
                 logger.error("broker={} received a damaged file of kept messages from={}", parts.shard(), now.asked);
-                now.refused++;
+                now.rejected++;
                 now.hasTransferred = true;
                 turn(now, nowNanos);
             }
             case NO_ROOM -> {
                 now.askedNanos = nowNanos;
-                if (!now.isFullTold)
+                if (!now.isFullReported)
                     logger.error(
-                            "broker={} not enough disk space to fetch the kept messages (retained" + " longer than the log) that this node lacks: free some space node={}",
+                            "broker={} not enough disk space to fetch the kept messages (retained"
+                                    + " longer than the log) that this node lacks: free some space node={}",
                             parts.shard(),
                             membership.self());
-                now.isFullTold = true;
+                now.isFullReported = true;
             }
         }
     }
 
     private void fileTaken(Wanted now, long nowNanos) throws IOException {
-        now.refused = 0;
+        now.rejected = 0;
         now.hasTransferred = true;
         switch (now.goal) {
             case ALL -> ask(now, nowNanos);
@@ -349,9 +352,10 @@ public final class KeptFetch {
     /// Another member lacks what is kept here, unless this one is on the way to it itself.
     /// `isSource`: that member gets its log from this one, which is therefore the most recent.
     public void asked(NodeId from, FetchKept ask, boolean isSource) throws IOException {
-        int most = parts.config().shipping().chunkBytes();
-        var answer = parts.local().state().isHere() ? kept.after(ask.ask(), most, isSource) : new KeptAnswer.Whole(0);
-        if (answer instanceof KeptAnswer.Piece piece)
+        int max = parts.config().shipping().chunkBytes();
+        var answer =
+                parts.local().state().isHere() ? kept.after(ask.ask(), max, isSource) : new KeptFetchResponse.Whole(0);
+        if (answer instanceof KeptFetchResponse.Piece piece)
             parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
         context.send(from, new Kept(parts.store().remembered().term(), ask.link(), answer));
     }

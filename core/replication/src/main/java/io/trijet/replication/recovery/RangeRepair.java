@@ -43,7 +43,7 @@ public final class RangeRepair {
     private @Nullable Fetching fetching;
     private int turn;
     private long restUntilNanos = Long.MIN_VALUE;
-    private @Nullable CorruptRange told;
+    private @Nullable CorruptRange reported;
     private @Nullable CorruptRange missing;
 
     /// Fetch of one corrupt range from one member.
@@ -92,9 +92,10 @@ public final class RangeRepair {
     private void begin(List<CorruptRange> corruptRanges, long nowNanos) {
         for (var corruptRange : corruptRanges) {
             if (corruptRange.bytes() > CorruptRange.MAX_BYTES) {
-                tell(
+                report(
                         corruptRange,
-                        "it is larger than " + CorruptRange.MAX_BYTES + " bytes: restart this node, which then refetches the log from that position");
+                        "it is larger than " + CorruptRange.MAX_BYTES
+                                + " bytes: restart this node, which then refetches the log from that position");
                 continue;
             }
             var from = nextReachable();
@@ -156,9 +157,10 @@ public final class RangeRepair {
             return;
         }
         missing = isEverybodyHere() ? corruptRange : null;
-        tell(
+        report(
                 corruptRange,
-                "no reachable member has it: start the other members." + " Delete nothing on this node: it may hold the only replica");
+                "no reachable member has it: start the other members."
+                        + " Delete nothing on this node: it may hold the only replica");
         // Until the next time: where their logs begin by now.
         membership.others().forEach(context::greet);
     }
@@ -180,9 +182,9 @@ public final class RangeRepair {
         return REST_HEARTBEATS * parts.config().pace().heartbeat().toNanos();
     }
 
-    private void tell(CorruptRange corruptRange, String why) {
-        if (corruptRange.equals(told)) return;
-        told = corruptRange;
+    private void report(CorruptRange corruptRange, String why) {
+        if (corruptRange.equals(reported)) return;
+        reported = corruptRange;
         logger.error(
                 "broker={} damaged={} until={} not repaired: {}",
                 parts.shard(),
@@ -255,8 +257,8 @@ public final class RangeRepair {
         // Every record is looked at with the first piece; who asks checks them all again.
         if (!isPossible || (ask.offset() == 0 && !holds(ask))) return new Piece(NOTHING, () -> {});
         long position = ask.from().position() + ask.offset();
-        long most = Math.min(parts.config().shipping().chunkBytes(), bytes - ask.offset());
-        var view = log.peek(position, (int) most);
+        long max = Math.min(parts.config().shipping().chunkBytes(), bytes - ask.offset());
+        var view = log.peek(position, (int) max);
         parts.meter().add(ReplicationMetric.RANGE_BYTES_GIVEN, view.bytes().byteSize());
         return new Piece(view.bytes(), view::close);
     }

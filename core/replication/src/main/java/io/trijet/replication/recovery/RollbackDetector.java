@@ -43,7 +43,7 @@ public final class RollbackDetector {
     private final RunHistory runs;
     private final KnownDirectories known;
     private final TreeSet<NodeId> compared = new TreeSet<>();
-    private long toldNanos;
+    private long reportedNanos;
 
     /// Notified that this directory has lost state and now has a new directory id.
     public interface Found {
@@ -63,7 +63,7 @@ public final class RollbackDetector {
         runs = RunHistory.begin(shard.memory(), membership.directoryId(), randomness);
         known = new KnownDirectories(shard.memory(), membership);
         parts.channel().runsOn(runs.directoryId());
-        toldNanos = parts.clock().nanos();
+        reportedNanos = parts.clock().nanos();
     }
 
     /// What this member promised to `other` cannot have been forgotten: it was compared in this run, as far as
@@ -79,13 +79,14 @@ public final class RollbackDetector {
     /// Why this member does not count; empty if its directory was never found to be an older copy.
     public Optional<String> why() {
         if (!runs.isRenamed()) return Optional.empty();
-        return Optional.of(
-                "this data directory lacks data that it once acknowledged, as if restored from" + " an older copy: it counts again once it has caught up with a leader." + " If the other nodes are permanently lost, stop this node and see 'trijet log accept --help'");
+        return Optional.of("this data directory lacks data that it once acknowledged, as if restored from"
+                + " an older copy: it counts again once it has caught up with a leader."
+                + " If the other nodes are permanently lost, stop this node and see 'trijet log accept --help'");
     }
 
     /// A member sent a hello: it receives the state remembered for it before any other processing.
     public void greeted(NodeId from) {
-        if (speaksOfIt(from)) tell(from);
+        if (speaksOfIt(from)) report(from);
     }
 
     public void received(NodeId from, DirectoryReport report) throws IOException {
@@ -93,7 +94,7 @@ public final class RollbackDetector {
         var remembered = report.yours();
         if (remembered.isPresent()) compare(from, remembered.get());
         boolean isFirst = compared.add(from);
-        if (isFirst) tell(from);
+        if (isFirst) report(from);
         if (runs.acceptsLoss() && compared.containsAll(membership.others())) runs.endAcceptance();
         known.save(parts.lane(), parts.local()::fail);
     }
@@ -105,12 +106,12 @@ public final class RollbackDetector {
                 && leadership instanceof Leadership.Following(long _, var leader)
                 && leader.isPresent()) known.reached(leader.get(), parts.local().safeEnd());
         known.save(parts.lane(), parts.local()::fail);
-        if (nowNanos - toldNanos < parts.config().pace().safeMark().toNanos()) return;
-        toldNanos = nowNanos;
-        for (var other : membership.others()) if (speaksOfIt(other)) tell(other);
+        if (nowNanos - reportedNanos < parts.config().pace().safeMark().toNanos()) return;
+        reportedNanos = nowNanos;
+        for (var other : membership.others()) if (speaksOfIt(other)) report(other);
     }
 
-    private void tell(NodeId other) {
+    private void report(NodeId other) {
         var own = compared.contains(other) ? Optional.of(ownState()) : Optional.<DirectoryState>empty();
         long term = parts.store().remembered().term();
         parts.channel().send(other, new DirectoryReport(term, own, known.of(other)));
@@ -136,7 +137,8 @@ public final class RollbackDetector {
         }
         parts.meter().add(ReplicationMetric.OLDER_COPIES, 1);
         logger.error(
-                "broker={} data directory is an older copy: it is in run {} and term {} and" + " ends at {}, but {} remembers its run {}, term {} and position {} node={}",
+                "broker={} data directory is an older copy: it is in run {} and term {} and"
+                        + " ends at {}, but {} remembers its run {}, term {} and position {} node={}",
                 parts.shard(),
                 runs.run(),
                 parts.store().remembered().term(),

@@ -33,8 +33,8 @@ public final class NodeSite implements Sites {
     /// In the data directory: an operator has relaxed `ack-zones = 2` on this node.
     private static final String RELAXED_FILE = "ONE-ZONE";
 
-    private static final String RELAXED_WARNING =
-            "ack-zones = 2 is relaxed on this node, so messages may be stored in" + " only one zone: run 'trijet zone enforce' once another zone is in sync";
+    private static final String RELAXED_WARNING = "ack-zones = 2 is relaxed on this node, so messages may be stored in"
+            + " only one zone: run 'trijet zone enforce' once another zone is in sync";
     private static final Logger LOG = LoggerFactory.getLogger(NodeSite.class);
 
     private static final int HEARTBEATS_IN_A_ROUND = 5;
@@ -126,7 +126,7 @@ public final class NodeSite implements Sites {
                                     "trijet zone enforce deletes this file\n".getBytes(StandardCharsets.UTF_8)));
                 else if (disk.exists(RELAXED_FILE)) {
                     disk.delete(RELAXED_FILE);
-                    disk.forceNames();
+                    disk.fsyncNames();
                 }
                 isRelaxed = wanted;
                 failure.accept(Optional.empty());
@@ -149,7 +149,7 @@ public final class NodeSite implements Sites {
     }
 
     /// Why a shard that these members keep takes no message now; empty if it does.
-    public Optional<String> refusal(Predicate<NodeId> keeps) {
+    public Optional<String> rejection(Predicate<NodeId> keeps) {
         if (!needsTwoZones()) return Optional.empty();
         var own = settings().zone();
         for (var member : detector.all().entrySet()) {
@@ -157,7 +157,8 @@ public final class NodeSite implements Sites {
             boolean isHeard = member.getValue().state() != MemberHealth.State.DOWN;
             if (isHeard && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey())) return Optional.empty();
         }
-        return Optional.of("ack-zones = 2, but no replica outside zone " + own + " is reachable: bring one back, or continue with one zone by running 'trijet zone relax'");
+        return Optional.of("ack-zones = 2, but no replica outside zone " + own
+                + " is reachable: bring one back, or continue with one zone by running 'trijet zone relax'");
     }
 
     @Override
@@ -167,8 +168,8 @@ public final class NodeSite implements Sites {
     }
 
     @Override
-    public void forced(long nanos) {
-        slowness.forced(nanos);
+    public void fsynced(long nanos) {
+        slowness.fsynced(nanos);
     }
 
     /// What an operator should see to.

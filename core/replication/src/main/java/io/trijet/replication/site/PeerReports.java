@@ -23,7 +23,7 @@ final class PeerReports implements Network.Receiver {
     /// No shard can have this name.
     static final String CHANNEL = "peer reports";
 
-    private static final int MOST_UNANSWERED = 10;
+    private static final int MAX_UNANSWERED = 10;
 
     private final Environment environment;
     private final Supplier<PeerReport.Standing> own;
@@ -35,12 +35,12 @@ final class PeerReports implements Network.Receiver {
     private static final class Peer {
         final RecentDurations trips = new RecentDurations();
         Optional<PeerReport> last = Optional.empty();
-        long heardNanos;
+        long lastContactNanos;
         int unanswered;
     }
 
     /// A member's last report, and the round trip to it: now, and the shortest that was ever seen.
-    record Heard(NodeId member, PeerReport.Standing standing, long tripNanos, long shortestTripNanos) {}
+    record Received(NodeId member, PeerReport.Standing standing, long tripNanos, long shortestTripNanos) {}
 
     PeerReports(Environment environment, Supplier<PeerReport.Standing> own) {
         this.environment = environment;
@@ -53,11 +53,11 @@ final class PeerReports implements Network.Receiver {
     }
 
     /// Of the members that have reported since then.
-    List<Heard> heardSince(long nanos) {
-        var heard = new ArrayList<Heard>();
+    List<Received> heardSince(long nanos) {
+        var heard = new ArrayList<Received>();
         connected.forEach((member, peer) -> {
-            if (peer.last.isPresent() && peer.heardNanos - nanos >= 0)
-                heard.add(new Heard(
+            if (peer.last.isPresent() && peer.lastContactNanos - nanos >= 0)
+                heard.add(new Received(
                         member,
                         peer.last.get().standing(),
                         peer.trips.median(),
@@ -71,10 +71,10 @@ final class PeerReports implements Network.Receiver {
     }
 
     private void send(NodeId member, Peer peer) {
-        if (peer.last.isEmpty() && peer.unanswered >= MOST_UNANSWERED) return;
+        if (peer.last.isEmpty() && peer.unanswered >= MAX_UNANSWERED) return;
         if (peer.last.isEmpty()) peer.unanswered++;
         long now = environment.clock().nanos();
-        long held = peer.last.isEmpty() ? RecentDurations.UNKNOWN : Math.max(0, now - peer.heardNanos);
+        long held = peer.last.isEmpty() ? RecentDurations.UNKNOWN : Math.max(0, now - peer.lastContactNanos);
         var report = new PeerReport(now, peer.last.map(PeerReport::sentNanos).orElse(0L), held, own.get());
         environment.network().send(member, CHANNEL, report.encode(), MemorySegment.NULL);
     }
@@ -84,13 +84,13 @@ final class PeerReports implements Network.Receiver {
         var report = PeerReport.decode(bytes);
         var peer = connected.get(from);
         if (report.isEmpty()) environment.meter().add(ReplicationMetric.MALFORMED, 1);
-        else if (peer != null) hear(from, peer, report.get());
+        else if (peer != null) receive(from, peer, report.get());
     }
 
-    private void hear(NodeId from, Peer peer, PeerReport report) {
+    private void receive(NodeId from, Peer peer, PeerReport report) {
         long now = environment.clock().nanos();
         peer.last = Optional.of(report);
-        peer.heardNanos = now;
+        peer.lastContactNanos = now;
         zones.put(from, report.standing().zone());
         long trip = now - report.echoNanos() - report.heldNanos();
         if (report.heldNanos() == RecentDurations.UNKNOWN || trip < 0) return;

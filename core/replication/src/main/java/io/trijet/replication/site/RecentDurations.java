@@ -9,7 +9,7 @@ final class RecentDurations {
     static final long UNKNOWN = -1;
 
     private static final int KEPT = 5;
-    private static final int LEAST = 3;
+    private static final int MIN = 3;
 
     private final long[] nanos = new long[KEPT];
     private long count;
@@ -23,7 +23,7 @@ final class RecentDurations {
     }
 
     long median() {
-        if (count < LEAST) return UNKNOWN;
+        if (count < MIN) return UNKNOWN;
         var sorted = Arrays.copyOf(nanos, (int) Math.min(count, KEPT));
         Arrays.sort(sorted);
         return sorted[sorted.length / 2];

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /// Measures this node, compares it with the others, and makes it yield all leadership while it is slow.
 ///
-/// Owned by the lane `node`; `forced` and `warning` may be called from any thread.
+/// Owned by the lane `node`; `fsynced` and `warning` may be called from any thread.
 final class SlowNodeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(SlowNodeWatch.class);
     private static final String SOURCE = "slow node";
@@ -22,8 +22,8 @@ final class SlowNodeWatch {
 
     private final FailureDetector detector;
     private final Environment environment;
-    private final AtomicLong forcedNanos = new AtomicLong();
-    private final AtomicLong forcedCount = new AtomicLong();
+    private final AtomicLong fsyncedNanos = new AtomicLong();
+    private final AtomicLong fsyncedCount = new AtomicLong();
     private final RecentDurations disk = new RecentDurations();
     private final RecentDurations loop = new RecentDurations();
     private final SlowVerdict verdict = new SlowVerdict();
@@ -38,9 +38,9 @@ final class SlowNodeWatch {
         environment.meter().set(ReplicationMetric.NODE_SLOW, 0);
     }
 
-    void forced(long nanos) {
-        forcedNanos.addAndGet(nanos);
-        forcedCount.incrementAndGet();
+    void fsynced(long nanos) {
+        fsyncedNanos.addAndGet(nanos);
+        fsyncedCount.incrementAndGet();
     }
 
     /// A timer of the lane ran so late.
@@ -57,7 +57,7 @@ final class SlowNodeWatch {
     }
 
     /// Ends a round of measurements.
-    void judge(List<PeerReports.Heard> heard, SiteSettings settings) {
+    void judge(List<PeerReports.Received> heard, SiteSettings settings) {
         sample();
         int members = detector.all().size();
         var peers = heard.stream().map(one -> peer(one, settings.zone())).toList();
@@ -83,21 +83,22 @@ final class SlowNodeWatch {
     private void sample() {
         loop.add(longestLagNanos);
         longestLagNanos = 0;
-        long count = forcedCount.getAndSet(0);
+        long count = fsyncedCount.getAndSet(0);
         idleRounds = count == 0 ? Math.min(idleRounds + 1, IDLE_ROUNDS) : 0;
-        if (count > 0) disk.add(forcedNanos.getAndSet(0) / count);
+        if (count > 0) disk.add(fsyncedNanos.getAndSet(0) / count);
         else if (idleRounds == IDLE_ROUNDS) disk.clear();
     }
 
     /// The usual distance between two zones is no slowness.
-    private static SlowRule.Peer peer(PeerReports.Heard heard, String ownZone) {
-        var told = heard.standing();
-        boolean isFar =
-                !ownZone.isEmpty() && !told.zone().isEmpty() && !told.zone().equals(ownZone);
+    private static SlowRule.Peer peer(PeerReports.Received heard, String ownZone) {
+        var reported = heard.standing();
+        boolean isFar = !ownZone.isEmpty()
+                && !reported.zone().isEmpty()
+                && !reported.zone().equals(ownZone);
         long trip = isFar && heard.tripNanos() != RecentDurations.UNKNOWN
                 ? heard.tripNanos() - heard.shortestTripNanos()
                 : heard.tripNanos();
-        return new SlowRule.Peer(trip, told.diskNanos(), told.costNanos());
+        return new SlowRule.Peer(trip, reported.diskNanos(), reported.costNanos());
     }
 
     private Optional<String> sentence(SlowRule.Reading reading) {
@@ -106,9 +107,12 @@ final class SlowNodeWatch {
             case SLOW ->
                 reading.cause().isEmpty()
                         ? warning
-                        : Optional.of("this node yields all leadership because " + verdict.cause() + ": a commit would take " + reading.costNanos() / 1_000_000 + " ms here, and " + reading.usualNanos() / 1_000_000 + " ms on most nodes");
+                        : Optional.of("this node yields all leadership because " + verdict.cause()
+                                + ": a commit would take " + reading.costNanos() / 1_000_000 + " ms here, and "
+                                + reading.usualNanos() / 1_000_000 + " ms on most nodes");
             case RESTING ->
-                Optional.of("this node was slow, and may lead again in " + (verdict.restLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
+                Optional.of("this node was slow, and may lead again in "
+                        + (verdict.restLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
         };
     }
 

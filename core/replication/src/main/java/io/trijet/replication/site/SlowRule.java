@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 final class SlowRule {
     /// A node is slow from this factor and this difference on, and fast again below half of either.
     private static final int FACTOR = 4;
-    private static final long LEAST_EXCESS_NANOS = 40_000_000L;
+    private static final long MIN_EXCESS_NANOS = 40_000_000L;
 
     /// Durations in nanoseconds, or `RecentDurations.UNKNOWN`. `tripNanos` is without the usual distance between zones.
     record Peer(long tripNanos, long diskNanos, long costNanos) {}
@@ -38,8 +38,8 @@ final class SlowRule {
         long cost = Math.max(disk, others) + Math.max(0, facts.loopNanos);
         long usual = kth(LongStream.concat(LongStream.of(cost), costsOfPeers(facts)), facts.members / 2 + 1);
         if (usual == RecentDurations.UNKNOWN) return new Reading(cost, usual, Optional.empty(), true);
-        boolean isSlow = cost >= FACTOR * usual && cost - usual >= LEAST_EXCESS_NANOS;
-        boolean isFast = 2 * cost < FACTOR * usual || 2 * (cost - usual) < LEAST_EXCESS_NANOS;
+        boolean isSlow = cost >= FACTOR * usual && cost - usual >= MIN_EXCESS_NANOS;
+        boolean isFast = 2 * cost < FACTOR * usual || 2 * (cost - usual) < MIN_EXCESS_NANOS;
         return new Reading(
                 cost, usual, isSlow ? Optional.of(cause(disk, others, facts.loopNanos)) : Optional.empty(), isFast);
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
     static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();
-    private static final int MOST_DOUBLINGS = 6;
+    private static final int MAX_DOUBLINGS = 6;
 
     /// After so long without being slow, the next time is no relapse.
     private static final long FORGIVEN_NANOS = Duration.ofHours(1).toNanos();
@@ -38,7 +38,7 @@ final class SlowVerdict {
     }
 
     long restLeftNanos(long nowNanos) {
-        return sinceNanos + (FIRST_REST_NANOS << Math.min(relapses, MOST_DOUBLINGS)) - nowNanos;
+        return sinceNanos + (FIRST_REST_NANOS << Math.min(relapses, MAX_DOUBLINGS)) - nowNanos;
     }
 
     /// `isNeeded`: so many others are slow or rest that they and this node would be no minority. A node that only

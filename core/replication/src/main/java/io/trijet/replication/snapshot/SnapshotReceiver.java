@@ -26,7 +26,7 @@ public final class SnapshotReceiver {
 
         record Whole(HardStateStore.Snapshot snapshot) implements Taken {}
 
-        record Refused(String why) implements Taken {}
+        record Rejected(String why) implements Taken {}
     }
 
     public SnapshotReceiver(int maxBytes) {
@@ -44,9 +44,10 @@ public final class SnapshotReceiver {
 
     public Taken take(InstallSnapshot piece) {
         if (isTooLarge)
-            return new Taken.Refused("the checkpoint has " + piece.total() + " bytes, but at most " + maxBytes + " are accepted: raise checkpoint-bytes");
+            return new Taken.Rejected("the checkpoint has " + piece.total() + " bytes, but at most " + maxBytes
+                    + " are accepted: raise checkpoint-bytes");
         boolean isSame = piece.at().equals(at) && piece.stateAt().equals(stateAt) && piece.total() == state.byteSize();
-        if (!isSame) return new Taken.Refused("a different checkpoint arrived on the same link");
+        if (!isSame) return new Taken.Rejected("a different checkpoint arrived on the same link");
         if (piece.offset() == taken) {
             state.asSlice(taken).copyFrom(piece.bytes());
             taken += (int) piece.bytes().byteSize();

@@ -7,8 +7,8 @@ import io.trijet.replication.wire.BigEndianReader;
 import io.trijet.replication.wire.BigEndianWriter;
 import io.trijet.replication.wire.MalformedMemberMessageException;
 import io.trijet.replication.wire.Voters;
+import io.trijet.storage.DuplicatedValue;
 import io.trijet.storage.LogPoint;
-import io.trijet.storage.MirroredValue;
 import io.trijet.storage.StoredValue;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -36,9 +36,9 @@ public final class HardStateStore {
     private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
-    private final MirroredValue termFile;
+    private final DuplicatedValue termFile;
     private final StoredValue snapshotFile;
-    private final MirroredValue votersFile;
+    private final DuplicatedValue votersFile;
     private final SafeEndFile safeEndFile;
     private Remembered remembered;
     private Optional<LogPoint> snapshotStateAt = Optional.empty();
@@ -85,9 +85,9 @@ public final class HardStateStore {
 
     public HardStateStore(Disk disk, boolean isInitialMember) throws IOException {
         this.disk = disk;
-        termFile = MirroredValue.open(disk, "term");
+        termFile = DuplicatedValue.open(disk, "term");
         snapshotFile = new StoredValue(disk, "seed");
-        votersFile = MirroredValue.open(disk, VOTERS);
+        votersFile = DuplicatedValue.open(disk, VOTERS);
         safeEndFile = new SafeEndFile(disk);
         var stored = termFile.value();
         remembered = stored.isPresent()
@@ -142,10 +142,10 @@ public final class HardStateStore {
 
     /// The same of a member that does not run.
     public static Optional<Voters> votersIn(Disk disk) throws IOException {
-        return voters(MirroredValue.open(disk, VOTERS));
+        return voters(DuplicatedValue.open(disk, VOTERS));
     }
 
-    private static Optional<Voters> voters(MirroredValue file) throws IOException {
+    private static Optional<Voters> voters(DuplicatedValue file) throws IOException {
         var stored = file.value();
         if (stored.isEmpty()) return Optional.empty();
         try {
@@ -202,7 +202,8 @@ public final class HardStateStore {
         try {
             var from = new BigEndianReader(MemorySegment.ofArray(stored));
             int version = from.getByte();
-            if (version != VERSION) throw new IOException("the term file has version " + version + ", expected " + VERSION);
+            if (version != VERSION)
+                throw new IOException("the term file has version " + version + ", expected " + VERSION);
             var parsed = new Remembered(
                     from.getNatural("term"),
                     vote(from.getInt()),

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 /// ```
 public final class KnownDirectories {
     private static final String FILE = "peers";
-    private static final int MOST = 9;
-    private static final int VALUE_BYTES = 1 + MOST * (1 + DirectoryState.MAX_BYTES);
+    private static final int MAX = 9;
+    private static final int VALUE_BYTES = 1 + MAX * (1 + DirectoryState.MAX_BYTES);
     private static final int SLOT_DISTANCE = 2048;
     /// A file is not made on a disk that has less.
     private static final long ROOM_BYTES = 1 << 16;
@@ -53,7 +53,7 @@ public final class KnownDirectories {
     public KnownDirectories(Disk disk, Membership membership) throws IOException {
         this.disk = disk;
         this.membership = membership;
-        for (int number = 0; number * MOST < VotingConfiguration.MAX_NUMBERS; number++)
+        for (int number = 0; number * MAX < VotingConfiguration.MAX_NUMBERS; number++)
             if (number == 0 || disk.exists(name(number))) read(open(number));
     }
 
@@ -86,15 +86,16 @@ public final class KnownDirectories {
     }
 
     /// A member says how its directory stands. What it said in an earlier run and comes late changes nothing.
-    public void learn(NodeId member, DirectoryState told) throws IOException {
+    public void learn(NodeId member, DirectoryState reported) throws IOException {
         int number = membership.numberOf(member);
         var before = known.get(member);
-        boolean isLate = before != null && before.directoryId().equals(told.directoryId()) && told.run() < before.run();
-        if (number < 0 || isLate || told.equals(before)) return;
-        var part = parts.get(number / MOST);
+        boolean isLate =
+                before != null && before.directoryId().equals(reported.directoryId()) && reported.run() < before.run();
+        if (number < 0 || isLate || reported.equals(before)) return;
+        var part = parts.get(number / MAX);
         if (part == null && disk.usableBytes() < ROOM_BYTES) return;
-        known.put(member, told);
-        (part == null ? open(number / MOST) : part).isChanged = true;
+        known.put(member, reported);
+        (part == null ? open(number / MAX) : part).isChanged = true;
     }
 
     /// The member had everything below `position` on its disk, as what it announced shows.
@@ -115,7 +116,7 @@ public final class KnownDirectories {
         part.isChanged = false;
         known.keySet().removeIf(other -> membership.numberOf(other) < 0);
         var own = known.entrySet().stream()
-                .filter(entry -> membership.numberOf(entry.getKey()) / MOST == number)
+                .filter(entry -> membership.numberOf(entry.getKey()) / MAX == number)
                 .toList();
         var to = new BigEndianWriter(VALUE_BYTES).putByte(own.size());
         for (var entry : own) {

@@ -6,7 +6,7 @@ import io.trijet.replication.Membership;
 import io.trijet.replication.wire.BigEndianReader;
 import io.trijet.replication.wire.BigEndianWriter;
 import io.trijet.replication.wire.MalformedMemberMessageException;
-import io.trijet.storage.MirroredValue;
+import io.trijet.storage.DuplicatedValue;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -30,7 +30,7 @@ public final class RunHistory {
     private static final String NAME = "runs";
     private static final int VERSION = 1;
 
-    private final MirroredValue file;
+    private final DuplicatedValue file;
     private Stored stored;
 
     /// - `acceptsLoss`: an operator declared that this copy counts, regardless of what it has forgotten.
@@ -60,7 +60,7 @@ public final class RunHistory {
     }
 
     private RunHistory(Disk disk, String directoryId) throws IOException {
-        file = MirroredValue.open(disk, NAME);
+        file = DuplicatedValue.open(disk, NAME);
         var found = file.value();
         stored = found.isPresent() ? parse(found.get()) : new Stored(false, directoryId, "", 1, List.of());
     }
@@ -152,7 +152,7 @@ public final class RunHistory {
     }
 
     private void save(Stored changed) throws IOException {
-        var to = new BigEndianWriter(MirroredValue.MAX_BYTES)
+        var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES)
                 .putByte(VERSION)
                 .putByte(changed.acceptsLoss() ? 1 : 0)
                 .putText(changed.directoryId())
@@ -168,7 +168,8 @@ public final class RunHistory {
         try {
             var from = new BigEndianReader(MemorySegment.ofArray(bytes));
             int version = from.getByte();
-            if (version != VERSION) throw new IOException("the runs file has version " + version + ", expected " + VERSION);
+            if (version != VERSION)
+                throw new IOException("the runs file has version " + version + ", expected " + VERSION);
             boolean acceptsLoss = from.getFlag("accepts loss");
             var directoryId = from.getText(Membership.MAX_NAME_BYTES);
             var former = from.getText(Membership.MAX_NAME_BYTES);

@@ -39,7 +39,7 @@ public final class SafeEndFile {
 
     /// Writes a mark: durable on return.
     public void set(long safeEnd) throws IOException {
-        if (safeEnd == marked && !file.isForcing()) return;
+        if (safeEnd == marked && !file.isFsyncing()) return;
         file.writeDurably(encoded(safeEnd));
     }
 

@@ -34,7 +34,7 @@ public final class TwoSlotFile {
     private final MemorySegment slot;
     private Optional<MemorySegment> found = Optional.empty();
     private long sequence;
-    private boolean isForcing;
+    private boolean isFsyncing;
 
     public TwoSlotFile(Disk disk, String name, int valueBytes, int distance) throws IOException {
         this.disk = disk;
@@ -75,27 +75,27 @@ public final class TwoSlotFile {
         return found;
     }
 
-    public boolean isForcing() {
-        return isForcing;
+    public boolean isFsyncing() {
+        return isFsyncing;
     }
 
     /// True if no write is in progress, and there is room for the next value.
     public boolean isFree() throws IOException {
-        return !isForcing && (disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES);
+        return !isFsyncing && (disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES);
     }
 
     /// Writes the value without waiting for the disk. Only while it is free.
     public void write(MemorySegment value, Lane lane, Consumer<IOException> failed) throws IOException {
-        assert !isForcing : "an fsync of the value is in progress";
+        assert !isFsyncing : "an fsync of the value is in progress";
         put(value);
-        isForcing = true;
-        file.force(lane, Disk.Forced.then(() -> isForcing = false, failed));
+        isFsyncing = true;
+        file.fsync(lane, Disk.Fsynced.then(() -> isFsyncing = false, failed));
     }
 
     /// Writes the value: durable on return.
     public void writeDurably(MemorySegment value) throws IOException {
         put(value);
-        file.force();
+        file.fsync();
     }
 
     private void put(MemorySegment value) throws IOException {

@@ -22,11 +22,11 @@ import java.util.List;
 /// ```
 public record LoggedConfiguration(long term, VotingConfiguration voting, List<String> names) {
     private static final int WORD_NUMBERS = Integer.SIZE - 1;
-    private static final int MOST_WORDS = Math.ceilDiv(VotingConfiguration.MAX_NUMBERS, WORD_NUMBERS);
+    private static final int MAX_WORDS = Math.ceilDiv(VotingConfiguration.MAX_NUMBERS, WORD_NUMBERS);
 
     /// The longest encoding.
     public static final int MAX_BYTES =
-            2 * Long.BYTES + 2 * MOST_WORDS * Integer.BYTES + 1 + Voters.MAX_COUNT * (2 + Membership.MAX_NAME_BYTES);
+            2 * Long.BYTES + 2 * MAX_WORDS * Integer.BYTES + 1 + Voters.MAX_COUNT * (2 + Membership.MAX_NAME_BYTES);
 
     public LoggedConfiguration {
         names = List.copyOf(names);
@@ -92,11 +92,11 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
 
     private static MemberSet readSet(BigEndianReader from) throws MalformedMemberMessageException {
         var bits = BigInteger.ZERO;
-        for (int i = 0; i < MOST_WORDS; i++) {
+        for (int i = 0; i < MAX_WORDS; i++) {
             int word = from.getInt();
             bits = bits.or(BigInteger.valueOf(word & Integer.MAX_VALUE).shiftLeft(i * WORD_NUMBERS));
             if (word >= 0) return MemberSet.ofBits(bits);
         }
-        throw new MalformedMemberMessageException("a set of more than " + MOST_WORDS * WORD_NUMBERS + " numbers");
+        throw new MalformedMemberMessageException("a set of more than " + MAX_WORDS * WORD_NUMBERS + " numbers");
     }
 }

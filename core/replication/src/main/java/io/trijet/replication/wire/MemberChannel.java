@@ -45,7 +45,7 @@ public final class MemberChannel {
     private final BigEndianWriter head = new BigEndianWriter(MemberCodec.MAX_HEAD_BYTES);
     private final Map<NodeId, String> directoryIds = new TreeMap<>();
     private final Map<NodeId, Integer> versions = new TreeMap<>();
-    private final Map<NodeId, String> refused = new TreeMap<>();
+    private final Map<NodeId, String> rejected = new TreeMap<>();
 
     /// Callbacks for received messages, on the lane.
     public interface Receiver {
@@ -146,7 +146,7 @@ public final class MemberChannel {
         public void received(NodeId from, MemorySegment bytes) {
             int sender = membership.numberOf(from);
             if (sender < 0 || sender == number) {
-                refuse(from, ReplicationMetric.UNKNOWN_NODE, "it is not a member");
+                reject(from, ReplicationMetric.UNKNOWN_NODE, "it is not a member");
                 return;
             }
             try {
@@ -155,7 +155,7 @@ public final class MemberChannel {
                 if (isOfOtherGeneration(header)) estranged(from);
                 else if (fits(from, sender, header)) dispatch(from, MemberCodec.decode(header, reader));
             } catch (MalformedMemberMessageException e) {
-                refuse(from, ReplicationMetric.MALFORMED, "malformed message: " + e.getMessage());
+                reject(from, ReplicationMetric.MALFORMED, "malformed message: " + e.getMessage());
             }
         }
 
@@ -178,7 +178,7 @@ public final class MemberChannel {
         @Override
         public void connected(NodeId member) {
             if (membership.numberOf(member) < 0 || member.equals(membership.self())) return;
-            refused.remove(member);
+            rejected.remove(member);
             receiver.connected(member);
         }
 
@@ -200,15 +200,15 @@ public final class MemberChannel {
 
     private boolean fits(NodeId from, int sender, MemberCodec.Header header) {
         if (header.version() != MemberCodec.VERSION) {
-            refuse(from, ReplicationMetric.UNKNOWN_PROTOCOL, "protocol version " + header.version());
+            reject(from, ReplicationMetric.UNKNOWN_PROTOCOL, "protocol version " + header.version());
             return false;
         }
         if (header.fingerprint() != fingerprintOf(header)) {
-            refuse(from, ReplicationMetric.FOREIGN_CLUSTER, "it belongs to another cluster, broker name or generation");
+            reject(from, ReplicationMetric.FOREIGN_CLUSTER, "it belongs to another cluster, broker name or generation");
             return false;
         }
         if (header.sender() != sender) {
-            refuse(from, ReplicationMetric.UNKNOWN_NODE, "it identifies itself as member number " + header.sender());
+            reject(from, ReplicationMetric.UNKNOWN_NODE, "it identifies itself as member number " + header.sender());
             return false;
         }
         return true;
@@ -217,21 +217,23 @@ public final class MemberChannel {
     private boolean admit(NodeId from, Identity identity) {
         boolean speaksOurs = identity.minVersion() <= MemberCodec.NEWEST && identity.maxVersion() >= level.current();
         if (!speaksOurs)
-            return refuse(
+            return reject(
                     from,
                     ReplicationMetric.UNKNOWN_PROTOCOL,
-                    "it supports protocol versions " + identity.minVersion() + " to " + identity.maxVersion() + ", but this node supports " + level.current() + " to " + MemberCodec.NEWEST + ": start it with the version that the other nodes run");
+                    "it supports protocol versions " + identity.minVersion() + " to " + identity.maxVersion()
+                            + ", but this node supports " + level.current() + " to " + MemberCodec.NEWEST
+                            + ": start it with the version that the other nodes run");
         boolean isOurs = identity.cluster().equals(membership.clusterId())
                 && identity.shard().equals(shard);
         if (!isOurs)
-            return refuse(
+            return reject(
                     from,
                     ReplicationMetric.FOREIGN_CLUSTER,
                     "it belongs to " + identity.shard() + " of cluster " + identity.cluster());
         if (!identity.node().equals(from.name()))
-            return refuse(from, ReplicationMetric.UNKNOWN_NODE, "it identifies itself as " + identity.node());
+            return reject(from, ReplicationMetric.UNKNOWN_NODE, "it identifies itself as " + identity.node());
         if (identity.mode() != mode || identity.flush() != flush)
-            return refuse(
+            return reject(
                     from,
                     ReplicationMetric.OTHER_MODE,
                     "it runs mode=" + identity.mode() + " flush=" + identity.flush());
@@ -243,7 +245,7 @@ public final class MemberChannel {
     private void remember(NodeId from, String directoryId) {
         var before = directoryIds.put(from, directoryId);
         if (directoryId.equals(before)) return;
-        refused.remove(from);
+        rejected.remove(from);
         var founded = membership.initialMembers().get(from);
         log.info(
                 "broker={} member={} directory={} initial={} node={}",
@@ -255,10 +257,10 @@ public final class MemberChannel {
     }
 
     /// Counts, and logs each reason once until the member connects anew.
-    private boolean refuse(NodeId from, ReplicationMetric metric, String why) {
+    private boolean reject(NodeId from, ReplicationMetric metric, String why) {
         meter.add(metric, 1);
         boolean isKnown = membership.numberOf(from) >= 0;
-        var before = isKnown ? refused.put(from, why) : null;
+        var before = isKnown ? rejected.put(from, why) : null;
         if (isKnown && !why.equals(before))
             log.warn("broker={} refused={} reason=\"{}\" node={}", shard, from, why, membership.self());
         return false;

@@ -28,8 +28,8 @@ import io.trijet.replication.wire.MemberMessage.TermAnswer;
 import io.trijet.replication.wire.MemberMessage.Unsound;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.TermStart;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -172,7 +172,7 @@ public final class MemberCodec {
             case Append append -> append.records();
             case InstallSnapshot snapshot -> snapshot.bytes();
             case Range range -> range.records();
-            case Kept kept -> kept.answer() instanceof KeptAnswer.Piece piece ? piece.bytes() : NOTHING;
+            case Kept kept -> kept.answer() instanceof KeptFetchResponse.Piece piece ? piece.bytes() : NOTHING;
             case Hello _,
                     OpenTerm _,
                     TermAnswer _,
@@ -256,7 +256,7 @@ public final class MemberCodec {
                 new FetchKept(
                         term,
                         link,
-                        new KeptAsk(
+                        new KeptFetchRequest(
                                 new KeptPoint(from.getNatural("end"), from.getLong(), from.getInt()),
                                 from.getNatural("until"),
                                 from.getLong(),
@@ -265,13 +265,13 @@ public final class MemberCodec {
                 new Kept(
                         term,
                         link,
-                        new KeptAnswer.Piece(
+                        new KeptFetchResponse.Piece(
                                 from.getNatural("file"),
                                 from.getNatural("total"),
                                 from.getNatural("offset"),
                                 from.rest(from.getNaturalInt("size"))));
-            case KEPT_WHOLE -> new Kept(term, link, new KeptAnswer.Whole(from.getNatural("end")));
-            case KEPT_UNKNOWN -> new Kept(term, link, new KeptAnswer.Unknown());
+            case KEPT_WHOLE -> new Kept(term, link, new KeptFetchResponse.Whole(from.getNatural("end")));
+            case KEPT_UNKNOWN -> new Kept(term, link, new KeptFetchResponse.Unknown());
             case UNSOUND -> new Unsound(term, link, from.getNatural("position"));
             case INSTALLED -> new SnapshotReceived(term, link, from.getNaturalInt("offset"));
             case ASK_PRE_VOTE ->
@@ -374,21 +374,21 @@ public final class MemberCodec {
         return from.getFlag("there") ? Optional.of(DirectoryState.read(from)) : Optional.empty();
     }
 
-    private static void encode(BigEndianWriter to, KeptAsk ask) {
+    private static void encode(BigEndianWriter to, KeptFetchRequest ask) {
         var point = ask.point();
         to.putLong(point.end()).putLong(point.record()).putInt(point.crc());
         to.putLong(ask.until()).putLong(ask.file()).putLong(ask.offset());
     }
 
-    private static void encode(BigEndianWriter to, KeptAnswer answer) {
+    private static void encode(BigEndianWriter to, KeptFetchResponse answer) {
         switch (answer) {
-            case KeptAnswer.Piece piece ->
+            case KeptFetchResponse.Piece piece ->
                 to.putLong(piece.file())
                         .putLong(piece.total())
                         .putLong(piece.offset())
                         .putInt((int) piece.bytes().byteSize());
-            case KeptAnswer.Whole whole -> to.putLong(whole.end());
-            case KeptAnswer.Unknown _ -> {}
+            case KeptFetchResponse.Whole whole -> to.putLong(whole.end());
+            case KeptFetchResponse.Unknown _ -> {}
         }
     }
 
@@ -475,9 +475,9 @@ public final class MemberCodec {
             case FetchKept _ -> FETCH_KEPT;
             case Kept kept ->
                 switch (kept.answer()) {
-                    case KeptAnswer.Piece _ -> KEPT_FILE;
-                    case KeptAnswer.Whole _ -> KEPT_WHOLE;
-                    case KeptAnswer.Unknown _ -> KEPT_UNKNOWN;
+                    case KeptFetchResponse.Piece _ -> KEPT_FILE;
+                    case KeptFetchResponse.Whole _ -> KEPT_WHOLE;
+                    case KeptFetchResponse.Unknown _ -> KEPT_UNKNOWN;
                 };
             case Election(var about) -> kindOf(about);
             case MemberMessage.Recovery recovery -> RecoveryCodec.kindOf(recovery);

@@ -7,8 +7,8 @@ import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.TermStart;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
@@ -170,10 +170,10 @@ public sealed interface MemberMessage {
     record Range(long term, long link, int offset, MemorySegment records) implements Upkeep {}
 
     /// "Give me what you keep besides your log." Only to members that speak version 3.
-    record FetchKept(long term, long link, KeptAsk ask) implements Upkeep {}
+    record FetchKept(long term, long link, KeptFetchRequest ask) implements Upkeep {}
 
     /// The answer to `FetchKept`.
-    record Kept(long term, long link, KeptAnswer answer) implements Upkeep {}
+    record Kept(long term, long link, KeptFetchResponse answer) implements Upkeep {}
 
     /// "The record that you sent me at `position` is not sound."
     record Unsound(long term, long link, long position) implements Upkeep {}

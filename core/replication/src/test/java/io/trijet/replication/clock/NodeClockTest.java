@@ -60,10 +60,10 @@ final class NodeClockTest {
                 .isCloseTo(Duration.ofDays(100).toNanos(), within(SECOND));
         assertThat(others).allMatch(other -> other.trouble().isEmpty());
 
-        var refusal = new ArrayList<Optional<String>>();
-        clock.confirm(refusal::add);
+        var rejection = new ArrayList<Optional<String>>();
+        clock.confirm(rejection::add);
         world.runFor(SECOND);
-        assertThat(refusal.getFirst().orElseThrow()).contains("ahead of the other members'");
+        assertThat(rejection.getFirst().orElseThrow()).contains("ahead of the other members'");
 
         wrong.clock().setWall(0);
         world.runFor(3 * SECOND);
@@ -135,10 +135,10 @@ final class NodeClockTest {
         world.runFor(SECOND);
         assertThat(clock.ageMillis(stored)).as("after another start").isLessThan(2 * MINUTE_MILLIS);
 
-        var refusal = new ArrayList<Optional<String>>();
-        clock.confirm(refusal::add);
+        var rejection = new ArrayList<Optional<String>>();
+        clock.confirm(rejection::add);
         world.runFor(SECOND);
-        assertThat(refusal).containsExactly(Optional.empty());
+        assertThat(rejection).containsExactly(Optional.empty());
         assertThat(clock.ageMillis(stored)).isGreaterThan(100 * DAY_MILLIS);
         assertThat(clock.trouble()).isEmpty();
     }

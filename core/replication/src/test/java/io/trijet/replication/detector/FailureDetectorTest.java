@@ -207,7 +207,7 @@ final class FailureDetectorTest {
 
     @Test
     void a_heartbeat_tells_of_a_bounded_number_of_shards() {
-        var most = new NodeHeartbeat(
+        var max = new NodeHeartbeat(
                 NodeHeartbeat.Intent.YIELDS,
                 2,
                 77,
@@ -215,8 +215,8 @@ final class FailureDetectorTest {
                 1,
                 Collections.nCopies(NodeHeartbeat.MAX_SHARDS, new NodeHeartbeat.Lead(7, 1)),
                 "a full house");
-        assertThat(NodeHeartbeat.decode(most.encode())).contains(most);
-        var bytes = most.encode();
+        assertThat(NodeHeartbeat.decode(max.encode())).contains(max);
+        var bytes = max.encode();
         bytes.set(ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN), 24, (short)
                 (NodeHeartbeat.MAX_SHARDS + 1));
         assertThat(NodeHeartbeat.decode(bytes)).isEmpty();

@@ -37,12 +37,12 @@ final class ServedWaitsTest {
 
     @Test
     void as_many_wait_as_may_and_one_more_lets_the_oldest_go() {
-        for (int i = 0; i < ServedWaits.MOST; i++) {
+        for (int i = 0; i < ServedWaits.MAX; i++) {
             int number = i;
             waits.add(i, 1, () -> heard.add("wait " + number));
         }
         assertThat(heard).isEmpty();
-        waits.add(ServedWaits.MOST, 1, () -> heard.add("one more"));
+        waits.add(ServedWaits.MAX, 1, () -> heard.add("one more"));
         assertThat(heard).containsExactly("wait 0");
     }
 }

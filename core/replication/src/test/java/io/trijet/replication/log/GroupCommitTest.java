@@ -58,7 +58,7 @@ final class GroupCommitTest {
         });
     }
 
-    private long forces() {
+    private long fsyncs() {
         return node.meter().count(StorageMetric.FSYNC_NANOS);
     }
 
@@ -71,7 +71,7 @@ final class GroupCommitTest {
         write(GroupCommit.GATHER_FROM_BYTES - 8);
         write(64);
         settle();
-        assertThat(forces()).isEqualTo(2);
+        assertThat(fsyncs()).isEqualTo(2);
         assertThat(log.persistedEnd()).isEqualTo(log.end());
     }
 
@@ -83,21 +83,21 @@ final class GroupCommitTest {
             world.runFor(STEP_NANOS);
         }
         settle();
-        assertThat(forces()).isEqualTo(2);
+        assertThat(fsyncs()).isEqualTo(2);
         assertThat(log.persistedEnd()).isEqualTo(log.end());
     }
 
     @Test
     void what_is_put_off_is_shipped_when_its_force_begins() {
         write(GroupCommit.GATHER_FROM_BYTES);
-        long forced = log.end();
-        assertThat(commit.isPutOff(forced)).isFalse();
+        long fsynced = log.end();
+        assertThat(commit.isPutOff(fsynced)).isFalse();
         write(64);
-        assertThat(commit.isPutOff(forced)).isTrue();
-        assertThat(commit.isPutOff(forced - 64)).isFalse();
+        assertThat(commit.isPutOff(fsynced)).isTrue();
+        assertThat(commit.isPutOff(fsynced - 64)).isFalse();
         settle();
         assertThat(gathered).isEqualTo(1);
-        assertThat(commit.isPutOff(forced)).isFalse();
+        assertThat(commit.isPutOff(fsynced)).isFalse();
     }
 
     @Test
@@ -130,18 +130,18 @@ final class GroupCommitTest {
         write(64);
         write(64);
         settle();
-        assertThat(forces()).isEqualTo(3);
+        assertThat(fsyncs()).isEqualTo(3);
     }
 
     @Test
     void once_stopped_it_forces_nothing_more() {
         write(GroupCommit.GATHER_FROM_BYTES);
-        long forced = log.end();
+        long fsynced = log.end();
         write(64);
         node.lane("g").run(commit::stop);
         write(64);
         settle();
-        assertThat(log.persistedEnd()).isEqualTo(forced);
+        assertThat(log.persistedEnd()).isEqualTo(fsynced);
     }
 
     @Test

@@ -100,8 +100,8 @@ final class RangeRepairTest {
         var outcome = cluster.promote(1, true);
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        PromoteOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).contains("damaged"));
+                        PromoteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).contains("damaged"));
         cluster.member(0).start();
         awaitRepaired(cluster, 1, 1);
         cluster.awaitInSync(0);
@@ -198,7 +198,7 @@ final class RangeRepairTest {
         cluster.member(0).node.cutPower();
         rot(cluster, 1, 17);
         cluster.await("found", () -> !cluster.member(1).log().corruptRanges().isEmpty());
-        assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Refused.class);
+        assertThat(cluster.promote(1, false)).isInstanceOf(PromoteOutcome.Rejected.class);
         // The one that lags has the damaged record, though not the last ones.
         cluster.member(2).start();
         awaitRepaired(cluster, 1, 1);

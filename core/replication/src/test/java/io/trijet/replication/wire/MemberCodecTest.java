@@ -13,8 +13,8 @@ import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.TermStart;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -63,10 +63,10 @@ final class MemberCodecTest {
                 new MemberMessage.SnapshotReceived(2048, 5, 100),
                 new MemberMessage.FetchRange(2048, 5, POINT, new LogPoint(1024, 8192, 9), 512),
                 new MemberMessage.Range(2048, 5, 512, body),
-                new MemberMessage.FetchKept(2048, 5, new KeptAsk(new KeptPoint(8192, 4096, 9), 9000, 7, 512)),
-                new MemberMessage.Kept(2048, 5, new KeptAnswer.Piece(7, 520, 512, body)),
-                new MemberMessage.Kept(2048, 5, new KeptAnswer.Whole(8192)),
-                new MemberMessage.Kept(2048, 5, new KeptAnswer.Unknown()),
+                new MemberMessage.FetchKept(2048, 5, new KeptFetchRequest(new KeptPoint(8192, 4096, 9), 9000, 7, 512)),
+                new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Piece(7, 520, 512, body)),
+                new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Whole(8192)),
+                new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Unknown()),
                 new MemberMessage.Unsound(2048, 5, 4096),
                 new MemberMessage.GenerationReport(
                         2048, new GenerationState(Generation.FIRST.next(2048, -7, 2, end, List.of()), false, 4096, 99)),

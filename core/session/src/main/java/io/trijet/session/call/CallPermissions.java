@@ -21,7 +21,7 @@ import io.trijet.grpc.wire.Resource;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.TelemetryCommand;
-import io.trijet.protocol.Needs;
+import io.trijet.protocol.RequestPermissions;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.protocol.name.Names;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class CallPermissions {
     public static List<RequiredAccess> of(Object request) {
         return switch (request) {
             case QueryRouteRequest route ->
-                List.of(Needs.toTopic(route.getTopic().getName(), PUB, SUB, GET));
+                List.of(RequestPermissions.toTopic(route.getTopic().getName(), PUB, SUB, GET));
             case TelemetryCommand command -> of(command.getSettings());
             case HeartbeatRequest beat -> isOfConsumer(beat) ? join(beat.getGroup()) : List.of();
             case NotifyClientTerminationRequest end ->
@@ -64,23 +64,23 @@ public final class CallPermissions {
         if (!settings.hasSubscription()) return publish(settings.getPublishing().getTopicsList().stream());
         var needed = new ArrayList<>(join(settings.getSubscription().getGroup()));
         for (var entry : settings.getSubscription().getSubscriptionsList())
-            needed.add(Needs.toTopic(entry.getTopic().getName(), SUB));
+            needed.add(RequestPermissions.toTopic(entry.getTopic().getName(), SUB));
         return needed;
     }
 
     private static List<RequiredAccess> join(Resource group) {
-        return List.of(Needs.toGroup(group.getName(), SUB));
+        return List.of(RequestPermissions.toGroup(group.getName(), SUB));
     }
 
     /// As for remoting clients, a group's consumers may write to its retry topic.
     private static List<RequiredAccess> publish(Stream<Resource> topics) {
         return topics.map(Resource::getName)
                 .distinct()
-                .map(topic -> Needs.toTopic(topic, Names.isRetryTopic(topic) ? SUB : PUB))
+                .map(topic -> RequestPermissions.toTopic(topic, Names.isRetryTopic(topic) ? SUB : PUB))
                 .toList();
     }
 
     private static List<RequiredAccess> consume(Resource group, Resource topic) {
-        return Needs.toBoth(group.getName(), topic.getName(), SUB);
+        return RequestPermissions.toBoth(group.getName(), topic.getName(), SUB);
     }
 }

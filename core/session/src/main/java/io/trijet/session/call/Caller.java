@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// The client that makes a call, as the call's headers describe it.
-public record Caller(Principal principal, ClientConnection connection) {
+public record Caller(Principal principal, GrpcClientConnection connection) {
     /// `headers` returns the value of a header, or an empty text.
-    public static Caller of(ClientConnection connection, UnaryOperator<String> headers) {
+    public static Caller of(GrpcClientConnection connection, UnaryOperator<String> headers) {
         // The Node.js client calls its language HTTP.
         var language = headers.apply("user-agent").startsWith("grpc-node-js")
                 ? Language.NODE_JS

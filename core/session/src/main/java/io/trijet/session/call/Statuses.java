@@ -21,8 +21,7 @@ public final class Statuses {
     /// The one that stands for a result of the broker.
     public static Status of(Result result) {
         if (result.code() == ResponseCode.SUCCESS) return OK;
-        if (result instanceof Result.Unknown)
-            return of(Code.PROXY_TIMEOUT, "no leader responded in time; try again");
+        if (result instanceof Result.Unknown) return of(Code.PROXY_TIMEOUT, "no leader responded in time; try again");
         return of(
                 AccessControl.isDenial(result) ? Code.UNAUTHORIZED : of(result.code()),
                 String.valueOf(result.remark()));

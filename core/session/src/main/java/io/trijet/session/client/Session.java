@@ -14,8 +14,8 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.ClientKey;
 import io.trijet.session.call.SessionLane;
+import io.trijet.session.message.BodyDecompressor;
 import io.trijet.session.message.Messages;
-import io.trijet.session.message.PlainBodies;
 import io.trijet.session.message.TransactionId;
 import io.trijet.shard.client.SessionConnection;
 import io.trijet.shard.request.CloseListeners;
@@ -154,7 +154,7 @@ final class Session implements SessionConnection {
         lane.post(() -> latestStream().ifPresent(stream -> {
             var command = TelemetryCommand.newBuilder();
             command.getRecoverOrphanedTransactionCommandBuilder()
-                    .setMessage(Messages.toClient(half, half.topic(), new PlainBodies()))
+                    .setMessage(Messages.toClient(half, half.topic(), new BodyDecompressor()))
                     .setTransactionId(new TransactionId(brokerName, half.queueOffset(), half.physicalOffset()).write());
             stream.call.send(command.build());
         }));

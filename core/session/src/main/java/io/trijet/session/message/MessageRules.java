@@ -35,51 +35,51 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
         return sizeFault(properties).or(() -> delayFault(properties, nowMillis));
     }
 
-    private static Optional<Status> refuse(Code code, String why) {
+    private static Optional<Status> reject(Code code, String why) {
         return Optional.of(Statuses.of(code, why));
     }
 
     private Optional<Status> topicFault(String topic) {
-        return NameRules.topicFault(topic, limits).flatMap(why -> refuse(Code.ILLEGAL_TOPIC, why));
+        return NameRules.topicFault(topic, limits).flatMap(why -> reject(Code.ILLEGAL_TOPIC, why));
     }
 
     private Optional<Status> bodyFault(Message message) {
-        if (message.getBody().isEmpty()) return refuse(Code.MESSAGE_BODY_EMPTY, "message body cannot be empty");
+        if (message.getBody().isEmpty()) return reject(Code.MESSAGE_BODY_EMPTY, "message body cannot be empty");
         if (message.getBody().size() > limits.bodyBytes())
-            return refuse(Code.MESSAGE_BODY_TOO_LARGE, "message body cannot exceed the max " + limits.bodyBytes());
+            return reject(Code.MESSAGE_BODY_TOO_LARGE, "message body cannot exceed the max " + limits.bodyBytes());
         return Optional.empty();
     }
 
     private static Optional<Status> systemFault(SystemProperties system) {
         var id = system.getMessageId();
         if (id.isEmpty() || hasControl(id) || hasControl(system.getTraceContext()))
-            return refuse(Code.ILLEGAL_MESSAGE_ID, "message id cannot be empty or contain control characters");
+            return reject(Code.ILLEGAL_MESSAGE_ID, "message id cannot be empty or contain control characters");
         var tag = system.getTag();
         if (tag.contains("|") || hasControl(tag) || (system.hasTag() && tag.isBlank()))
-            return refuse(Code.ILLEGAL_MESSAGE_TAG, "tag cannot be blank, or contain '|' or control characters");
+            return reject(Code.ILLEGAL_MESSAGE_TAG, "tag cannot be blank, or contain '|' or control characters");
         if (system.getKeysList().stream().anyMatch(key -> key.isBlank() || hasControl(key)))
-            return refuse(Code.ILLEGAL_MESSAGE_KEY, "key cannot be blank or contain control characters");
+            return reject(Code.ILLEGAL_MESSAGE_KEY, "key cannot be blank or contain control characters");
         if (system.getMessageGroup().length() > MAX_GROUP_CHARS)
-            return refuse(Code.ILLEGAL_MESSAGE_GROUP, "message group exceed the max size " + (MAX_GROUP_CHARS + 1));
+            return reject(Code.ILLEGAL_MESSAGE_GROUP, "message group exceed the max size " + (MAX_GROUP_CHARS + 1));
         if (hasControl(system.getMessageGroup()))
-            return refuse(Code.ILLEGAL_MESSAGE_GROUP, "message group cannot contain control characters");
+            return reject(Code.ILLEGAL_MESSAGE_GROUP, "message group cannot contain control characters");
         if (system.hasLiteTopic())
-            return refuse(Code.UNSUPPORTED, "lite topics are not supported: send the message without one");
+            return reject(Code.UNSUPPORTED, "lite topics are not supported: send the message without one");
         if (system.getPriority() < 0)
-            return refuse(Code.BAD_REQUEST, "the priority must be 0 or more, was " + system.getPriority());
+            return reject(Code.BAD_REQUEST, "the priority must be 0 or more, was " + system.getPriority());
         return Optional.empty();
     }
 
     /// Two control characters separate properties in the log: nobody may smuggle in one of another name.
     private static Optional<Status> propertyFault(Message message) {
         if (message.getUserPropertiesCount() > MAX_PROPERTIES)
-            return refuse(Code.MESSAGE_PROPERTIES_TOO_LARGE, "too many user properties, max is " + MAX_PROPERTIES);
+            return reject(Code.MESSAGE_PROPERTIES_TOO_LARGE, "too many user properties, max is " + MAX_PROPERTIES);
         for (var property : message.getUserPropertiesMap().entrySet()) {
             var name = property.getKey();
             if (Messages.isReserved(name))
-                return refuse(Code.ILLEGAL_MESSAGE_PROPERTY_KEY, "property is used by system: " + name);
+                return reject(Code.ILLEGAL_MESSAGE_PROPERTY_KEY, "property is used by system: " + name);
             if (name.isEmpty() || hasControl(name) || hasSeparator(property.getValue()))
-                return refuse(
+                return reject(
                         Code.ILLEGAL_MESSAGE_PROPERTY_KEY,
                         "property '" + name + "' has no name, or contains control characters");
         }
@@ -97,7 +97,7 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
 
     private Optional<Status> sizeFault(MessageProperties properties) {
         if (properties.encodedBytes() <= limits.propertiesBytes()) return Optional.empty();
-        return refuse(
+        return reject(
                 Code.MESSAGE_PROPERTIES_TOO_LARGE,
                 "the total size of user property is too large, max is " + limits.propertiesBytes());
     }
@@ -105,6 +105,6 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
     private Optional<Status> delayFault(MessageProperties properties, long nowMillis) {
         if (!WaitingMessage.isAskedFor(properties)) return Optional.empty();
         return DelayRules.fault(Delay.of(properties, nowMillis), delays.get(), nowMillis)
-                .flatMap(why -> refuse(Code.ILLEGAL_DELIVERY_TIME, why));
+                .flatMap(why -> reject(Code.ILLEGAL_DELIVERY_TIME, why));
     }
 }

@@ -112,9 +112,9 @@ public final class Messages {
 
     /// A stored message as a consumer, or a producer that is asked about it, gets it. `topic` is the one that the
     /// client knows it by. The result keeps a view of the stored body.
-    public static Message.Builder toClient(StoredMessage stored, String topic, PlainBodies bodies) {
+    public static Message.Builder toClient(StoredMessage stored, String topic, BodyDecompressor bodies) {
         var plain = bodies.of(stored);
-        var body = plain.orElseGet(() -> PlainBodies.view(stored.body()));
+        var body = plain.orElseGet(() -> BodyDecompressor.view(stored.body()));
         var message = Message.newBuilder()
                 .setTopic(Resource.newBuilder().setName(topic))
                 .setBody(body);

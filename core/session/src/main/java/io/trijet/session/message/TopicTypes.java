@@ -31,7 +31,8 @@ public record TopicTypes(Supplier<Catalog> catalog) {
         var why = taken.size() == 1
                 ? "topic " + topic + " has message.type = " + taken.getFirst() + ": the expected type is "
                         + taken.getFirst() + ", but actual type is " + actual
-                : "topic " + topic + " does not accept messages with a priority: that requires the attribute message.type=PRIORITY";
+                : "topic " + topic
+                        + " does not accept messages with a priority: that requires the attribute message.type=PRIORITY";
         return Optional.of(Statuses.of(Code.MESSAGE_PROPERTY_CONFLICT_WITH_TYPE, why));
     }
 }

@@ -33,7 +33,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     private static final int NEVER_AGAIN = -1;
 
     /// A message to acknowledge, with its entry in the response.
-    private record Entry(Held message, AckMessageResultEntry.Builder result) {}
+    private record Entry(UnackedMessage message, AckMessageResultEntry.Builder result) {}
 
     /// The entries of a call are one request and one record for each broker name.
     public void acknowledge(AckMessageRequest request, Call call) {
@@ -48,7 +48,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
             var result = response.addEntriesBuilder()
                     .setMessageId(entry.getMessageId())
                     .setReceiptHandle(entry.getReceiptHandle());
-            var held = Held.of(request.getGroup(), request.getTopic(), entry.getReceiptHandle());
+            var held = UnackedMessage.of(request.getGroup(), request.getTopic(), entry.getReceiptHandle());
             if (held.isEmpty()) result.setStatus(invalid(entry.getReceiptHandle()));
             else
                 byBroker.computeIfAbsent(held.get().handle().broker(), _ -> new ArrayList<>())
@@ -78,7 +78,8 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                         .result
                         .setStatus(
                                 isSpent
-                                        ? Statuses.of(Code.INVALID_RECEIPT_HANDLE, "the receipt handle is no longer valid")
+                                        ? Statuses.of(
+                                                Code.INVALID_RECEIPT_HANDLE, "the receipt handle is no longer valid")
                                         : Statuses.of(result));
             }
             then.run();
@@ -97,7 +98,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     }
 
     public void changeTime(ChangeInvisibleDurationRequest request, Call call) {
-        var held = Held.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
+        var held = UnackedMessage.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
                 .orElse(null);
         if (held == null) {
             call.reject(invalid(request.getReceiptHandle()));
@@ -116,7 +117,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     /// Three steps: a renewal shows that the consumer still has the message, then it is copied, then its delivery ends.
     /// If the last one fails, the message comes again and is not lost.
     public void deadLetter(ForwardMessageToDeadLetterQueueRequest request, Call call) {
-        var held = Held.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
+        var held = UnackedMessage.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
                 .orElse(null);
         if (held == null) {
             call.reject(invalid(request.getReceiptHandle()));
@@ -137,7 +138,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
 
     /// A stale handle counts as success: another consumer received the message, or it was already handled. The
     /// client retries until it succeeds, and its next ordered message waits for that.
-    private void deadLetter(Held held, Iterator<Request.Encodable> steps, Call call) {
+    private void deadLetter(UnackedMessage held, Iterator<Request.Encodable> steps, Call call) {
         broker.ask(call, held.handle().broker(), steps.next(), result -> {
             if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {
                 deadLetter(held, steps, call);

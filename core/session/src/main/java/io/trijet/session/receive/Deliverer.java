@@ -11,8 +11,8 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
+import io.trijet.session.message.BodyDecompressor;
 import io.trijet.session.message.Messages;
-import io.trijet.session.message.PlainBodies;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +41,7 @@ record Deliverer(SessionLane lane, Renewals renewals) {
                 .map(bytes -> MessageCodec.decode(bytes, 0))
                 .toList();
         var held = stored.stream()
-                .map(each -> new Held(
+                .map(each -> new UnackedMessage(
                         receive.group(),
                         receive.topic(),
                         new Handle(
@@ -57,7 +57,7 @@ record Deliverer(SessionLane lane, Renewals renewals) {
             answerNothing(receive);
             return;
         }
-        var bodies = new PlainBodies();
+        var bodies = new BodyDecompressor();
         var messages = new ArrayList<Message>();
         for (int i = 0; i < stored.size(); i++) {
             var message = Messages.toClient(stored.get(i), receive.topic(), bodies);

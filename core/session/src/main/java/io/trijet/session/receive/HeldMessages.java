@@ -33,30 +33,30 @@ final class HeldMessages {
     /// A consumer has one receive in progress for each.
     private record Source(String topic, String broker) {}
 
-    private final Map<Held, Times> messages = new LinkedHashMap<>();
+    private final Map<UnackedMessage, Times> messages = new LinkedHashMap<>();
     private final Map<Source, Long> latestReceives = new HashMap<>();
     private final Map<Source, String> latestAttempts = new HashMap<>();
     private long receiveCount;
 
     /// The consumer asks for more, which confirms that what it was sent from there has arrived. But a client repeats
     /// the attempt id of a receive whose answer it did not get: those messages are removed and returned.
-    List<Held> asked(String topic, String broker, String attemptId) {
+    List<UnackedMessage> asked(String topic, String broker, String attemptId) {
         var source = new Source(topic, broker);
         boolean isRepeated = !attemptId.isEmpty() && attemptId.equals(latestAttempts.remove(source));
         var lost = isRepeated
                 ? take(message -> sourceOf(message).equals(source) && isUnconfirmed(message))
-                : List.<Held>of();
+                : List.<UnackedMessage>of();
         latestReceives.replace(source, ++receiveCount);
         return lost;
     }
 
-    void add(Held message, String attemptId, long nowNanos) {
+    void add(UnackedMessage message, String attemptId, long nowNanos) {
         latestAttempts.put(sourceOf(message), attemptId);
         latestReceives.putIfAbsent(sourceOf(message), receiveCount);
         messages.put(message, new Times(nowNanos, nowNanos + FIRST_NANOS, receiveCount));
     }
 
-    void remove(Held message) {
+    void remove(UnackedMessage message) {
         messages.remove(message);
     }
 
@@ -65,9 +65,9 @@ final class HeldMessages {
     }
 
     /// The messages to renew now. Forgets those that were held for too long.
-    List<Held> toRenew(long nowNanos) {
+    List<UnackedMessage> toRenew(long nowNanos) {
         messages.values().removeIf(times -> nowNanos - times.begunNanos >= LONGEST_NANOS);
-        var due = new ArrayList<Held>();
+        var due = new ArrayList<UnackedMessage>();
         messages.replaceAll((message, times) -> {
             if (nowNanos - times.dueNanos < 0) return times;
             due.add(message);
@@ -77,31 +77,31 @@ final class HeldMessages {
     }
 
     /// A renewal failed: it is due again at `dueNanos`, if the consumer still has the message.
-    void tryAgain(Held message, long dueNanos) {
+    void tryAgain(UnackedMessage message, long dueNanos) {
         messages.computeIfPresent(message, (_, times) -> times.dueAt(dueNanos));
     }
 
-    List<Held> takeAll() {
+    List<UnackedMessage> takeAll() {
         return take(_ -> true);
     }
 
     /// Removes and returns the messages that no later receive has confirmed.
-    List<Held> takeUnconfirmed() {
+    List<UnackedMessage> takeUnconfirmed() {
         return take(this::isUnconfirmed);
     }
 
-    private boolean isUnconfirmed(Held message) {
+    private boolean isUnconfirmed(UnackedMessage message) {
         return latestReceives.getOrDefault(sourceOf(message), 0L)
                 <= Objects.requireNonNull(messages.get(message)).receiveNumber;
     }
 
-    private List<Held> take(Predicate<Held> isTaken) {
+    private List<UnackedMessage> take(Predicate<UnackedMessage> isTaken) {
         var taken = messages.keySet().stream().filter(isTaken).toList();
         taken.forEach(messages::remove);
         return taken;
     }
 
-    private static Source sourceOf(Held message) {
+    private static Source sourceOf(UnackedMessage message) {
         return new Source(message.topic(), message.handle().broker());
     }
 }

@@ -56,7 +56,7 @@ public final class Renewals {
     }
 
     /// The messages are about to be sent to the consumer.
-    void hold(Receive receive, List<Held> messages) {
+    void hold(Receive receive, List<UnackedMessage> messages) {
         var caller = receive.call().caller();
         var all = holders.computeIfAbsent(caller.client(), _ -> new ArrayList<>());
         if (all.stream().noneMatch(each -> each.isOf(caller, receive.group())))
@@ -67,13 +67,13 @@ public final class Renewals {
     }
 
     /// The consumer acknowledges the message or sets its invisible time itself.
-    void forget(Caller caller, Held message) {
+    void forget(Caller caller, UnackedMessage message) {
         for (var holder : holdersOf(caller.client())) holder.messages().remove(message);
     }
 
     /// The messages did not reach the consumer: they are soon visible again, and the attempt does not count. If this
     /// fails, they come again when their time is over.
-    void release(Caller caller, List<Held> messages) {
+    void release(Caller caller, List<UnackedMessage> messages) {
         for (var message : messages) {
             forget(caller, message);
             meter.add(BrokerMetric.POP_RELEASED, 1);
@@ -117,7 +117,7 @@ public final class Renewals {
                 || (members != null && members.ids().contains(holder.caller().clientId()));
     }
 
-    private void renew(Holder holder, Held message) {
+    private void renew(Holder holder, UnackedMessage message) {
         meter.add(BrokerMetric.POP_RENEWALS, 1);
         broker.askAfterwards(
                 holder.caller(), message.handle().broker(), message.hideFor(HeldMessages.RENEWED_MILLIS), result -> {

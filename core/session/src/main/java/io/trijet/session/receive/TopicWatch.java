@@ -24,7 +24,7 @@ final class TopicWatch {
 
     private static final long PAUSE_MILLIS = 100;
     /// A shard that rejects the request is retried after this time.
-    private static final long REFUSED_MILLIS = 1000;
+    private static final long REJECTED_MILLIS = 1000;
 
     /// Knowledge of one broker name. `isAsked`: it will say when it has something, and until then it has nothing.
     private static final class Place {
@@ -84,8 +84,8 @@ final class TopicWatch {
         wake(name, FOLLOWERS);
     }
 
-    private void wake(String name, int most) {
-        for (int woken = 0; woken < most && !waiting.isEmpty(); ) {
+    private void wake(String name, int max) {
+        for (int woken = 0; woken < max && !waiting.isEmpty(); ) {
             var receive = waiting.remove();
             if (receive.isOver()) continue;
             look(receive, name);
@@ -114,7 +114,7 @@ final class TopicWatch {
             wake(name, 1);
         } else {
             place.misses = 0;
-            askAfter(result.equals(new Result.Available(false, false)) ? 0 : REFUSED_MILLIS, name, waiting.getFirst());
+            askAfter(result.equals(new Result.Available(false, false)) ? 0 : REJECTED_MILLIS, name, waiting.getFirst());
         }
         if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isAsked)) whenEmpty.accept(this);
     }

@@ -59,6 +59,7 @@ public final class UnorderedGroups {
     }
 
     private static String warning(Pair pair) {
-        return "consumer group " + pair.group + " receives the FIFO topic " + pair.topic + " without ordering: run 'trijet group create " + pair.group + " --ordered' and restart its consumers";
+        return "consumer group " + pair.group + " receives the FIFO topic " + pair.topic
+                + " without ordering: run 'trijet group create " + pair.group + " --ordered' and restart its consumers";
     }
 }

@@ -122,7 +122,8 @@ public final class Producing {
                             ? found.status()
                             : Statuses.of(
                                     Code.FORBIDDEN,
-                                    "topic " + batch.topic() + " has no writable queue: check its permission," + " and whether wipeWritePerm has closed its broker names"));
+                                    "topic " + batch.topic() + " has no writable queue: check its permission,"
+                                            + " and whether wipeWritePerm has closed its broker names"));
             call.post(then);
             return;
         }

@@ -22,7 +22,7 @@ final class StatusesTest {
         ResponseCode.SYSTEM_ERROR + ", INTERNAL_SERVER_ERROR"
     })
     void a_refusal_keeps_its_words(int code, Code expected) {
-        assertThat(Statuses.of(Response.refuse(code, "why"))).isEqualTo(Statuses.of(expected, "why"));
+        assertThat(Statuses.of(Response.reject(code, "why"))).isEqualTo(Statuses.of(expected, "why"));
     }
 
     @Test

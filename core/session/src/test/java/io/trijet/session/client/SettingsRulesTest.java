@@ -35,12 +35,12 @@ final class SettingsRulesTest {
                 .setClientType(ClientType.PRODUCER)
                 .setPublishing(Publishing.newBuilder().addTopics(topic))
                 .build();
-        var told = RULES.producer(wanted);
-        assertThat(told.getClientType()).isEqualTo(ClientType.PRODUCER);
-        assertThat(told.getPublishing().getTopicsList()).containsExactly(topic.build());
-        assertThat(told.getPublishing().getMaxBodySize()).isEqualTo(4_194_304);
-        assertThat(told.getPublishing().getValidateMessageType()).isTrue();
-        var backoff = told.getBackoffPolicy();
+        var reported = RULES.producer(wanted);
+        assertThat(reported.getClientType()).isEqualTo(ClientType.PRODUCER);
+        assertThat(reported.getPublishing().getTopicsList()).containsExactly(topic.build());
+        assertThat(reported.getPublishing().getMaxBodySize()).isEqualTo(4_194_304);
+        assertThat(reported.getPublishing().getValidateMessageType()).isTrue();
+        var backoff = reported.getBackoffPolicy();
         assertThat(backoff.getMaxAttempts()).isEqualTo(3);
         assertThat(backoff.getExponentialBackoff().getInitial()).isEqualTo(Times.duration(10));
         assertThat(backoff.getExponentialBackoff().getMax()).isEqualTo(Times.duration(1000));

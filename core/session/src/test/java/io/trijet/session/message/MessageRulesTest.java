@@ -77,9 +77,9 @@ final class MessageRulesTest {
         assertThat(codeOf(many.putUserProperties("one more", "").build())).isEqualTo(Code.MESSAGE_PROPERTIES_TOO_LARGE);
 
         int others = Messages.properties(MessagesTest.sent(_ -> {})).encodedBytes();
-        int most = Limits.DEFAULT.propertiesBytes() - others - "p\1\2".length();
-        assertThat(codeOfProperty("p", "x".repeat(most))).isEqualTo(Code.OK);
-        assertThat(codeOfProperty("p", "x".repeat(most + 1))).isEqualTo(Code.MESSAGE_PROPERTIES_TOO_LARGE);
+        int max = Limits.DEFAULT.propertiesBytes() - others - "p\1\2".length();
+        assertThat(codeOfProperty("p", "x".repeat(max))).isEqualTo(Code.OK);
+        assertThat(codeOfProperty("p", "x".repeat(max + 1))).isEqualTo(Code.MESSAGE_PROPERTIES_TOO_LARGE);
     }
 
     @Test

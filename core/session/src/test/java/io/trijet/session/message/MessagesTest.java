@@ -76,7 +76,7 @@ final class MessagesTest {
     @Test
     void a_delivery_time_that_is_no_number_is_left_out() {
         var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, "soon"));
-        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new PlainBodies());
+        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor());
         assertThat(message.getSystemProperties().hasDeliveryTimestamp()).isFalse();
     }
 
@@ -87,7 +87,7 @@ final class MessagesTest {
         assertThat(properties.get(PropertyNames.TAGS)).contains("tag");
         assertThat(properties.get(PropertyNames.KEYS)).contains("key-0 common");
 
-        var got = Messages.toClient(stored(properties, 0, utf8("body 0")), "T", new PlainBodies())
+        var got = Messages.toClient(stored(properties, 0, utf8("body 0")), "T", new BodyDecompressor())
                 .build();
         assertThat(got.getUserPropertiesMap()).containsOnlyKeys("number").containsEntry("number", "0");
         assertThat(got.getBody().toStringUtf8()).isEqualTo("body 0");
@@ -110,7 +110,7 @@ final class MessagesTest {
         var got = Messages.toClient(
                 stored(Messages.properties(sent(_ -> {})), MessageSysFlag.COMPRESSED, zipped.toByteArray()),
                 "T",
-                new PlainBodies());
+                new BodyDecompressor());
         assertThat(got.getBody().toStringUtf8()).isEqualTo("body 0");
         assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.IDENTITY);
     }
@@ -120,10 +120,10 @@ final class MessagesTest {
     void bodies_that_would_take_too_much_memory_stay_compressed() throws IOException {
         var zipped = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(zipped)) {
-            out.write(new byte[PlainBodies.MAX_BYTES / 2 + 1]);
+            out.write(new byte[BodyDecompressor.MAX_BYTES / 2 + 1]);
         }
         var large = stored(MessageProperties.NONE, MessageSysFlag.COMPRESSED, zipped.toByteArray());
-        var bodies = new PlainBodies();
+        var bodies = new BodyDecompressor();
         assertThat(Messages.toClient(large, "T", bodies).getSystemProperties().getBodyEncoding())
                 .isEqualTo(Encoding.IDENTITY);
         var second = Messages.toClient(large, "T", bodies);

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class HeldMessagesTest {
-    private static final Held MESSAGE = new Held("g", "T", new Handle(1, 60_000, "broker-a", 0, 5, 100));
+    private static final UnackedMessage MESSAGE =
+            new UnackedMessage("g", "T", new Handle(1, 60_000, "broker-a", 0, 5, 100));
 
     @Test
     void a_message_is_renewed_for_a_limited_time() {
@@ -46,7 +47,7 @@ final class HeldMessagesTest {
 
     @Test
     void a_receive_confirms_the_messages_that_were_sent_before_it() {
-        var later = new Held("g", "T", new Handle(2, 60_000, "broker-a", 0, 6, 200));
+        var later = new UnackedMessage("g", "T", new Handle(2, 60_000, "broker-a", 0, 6, 200));
         var held = new HeldMessages();
         held.add(MESSAGE, "", 1);
         held.asked("T", "broker-a", "");

@@ -7,7 +7,7 @@ import io.trijet.environment.Address;
 import io.trijet.grpc.wire.AddressScheme;
 import io.trijet.grpc.wire.Endpoints;
 import io.trijet.session.call.Caller;
-import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.GrpcClientConnection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ final class RouteEndpointsTest {
         var headers =
                 Map.of("x-mq-language", language, "user-agent", language.equals("HTTP") ? "grpc-node-js/1.14" : "grpc");
         return Caller.of(
-                new ClientConnection(new Address("10.0.0.9", 1), isTls), name -> headers.getOrDefault(name, ""));
+                new GrpcClientConnection(new Address("10.0.0.9", 1), isTls), name -> headers.getOrDefault(name, ""));
     }
 
     @ParameterizedTest

@@ -98,17 +98,18 @@ public final class AccessControl {
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
         boolean awaitsFirst = settings.firstUser().isPresent()
                 && table().users().isEmpty()
-                && level.refusal("users").isEmpty();
+                && level.rejection("users").isEmpty();
         return awaitsFirst
-                ? Optional.of("the cluster has no user yet: the leader of the first" + " broker name creates one from its first-user-file")
+                ? Optional.of("the cluster has no user yet: the leader of the first"
+                        + " broker name creates one from its first-user-file")
                 : Optional.empty();
     }
 
     /// A node that was away would let users in who were revoked meanwhile. Before an upgrade is finished there are
     /// none.
     private boolean knowsUsers() {
-        boolean isAwaited =
-                settings.mode() != AccessMode.DISABLED && level.refusal("users").isEmpty();
+        boolean isAwaited = settings.mode() != AccessMode.DISABLED
+                && level.rejection("users").isEmpty();
         return catalog.isKnown() && (catalog.isCurrent() || !isAwaited);
     }
 
@@ -131,7 +132,7 @@ public final class AccessControl {
         if (stranger.isPresent() && isTurnedAway(stranger.get(), frame, connection)) return Optional.empty();
         var request = frames.read(frame, connection);
         if (request.isEmpty() || stranger.isPresent() || user == null) return request;
-        var why = refusal(users, user, request.get(), settings.isAudited());
+        var why = rejection(users, user, request.get(), settings.isAudited());
         return why.isPresent() && isTurnedAway(why.get(), frame, connection) ? Optional.empty() : request;
     }
 
@@ -150,7 +151,7 @@ public final class AccessControl {
         var tooEarly = tooEarly();
         if (tooEarly.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_TOO_EARLY, 1);
-            request.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, tooEarly.get());
+            request.reject(ResponseCode.SERVICE_NOT_AVAILABLE, tooEarly.get());
             return Optional.empty();
         }
         var users = table();
@@ -161,7 +162,7 @@ public final class AccessControl {
         var key = Optional.ofNullable(user)
                 .flatMap(known -> signatures.find(known, each -> each.isOn(proof.orElseThrow())));
         var why = faultOfSender(name, user, each -> key.equals(Optional.of(each)));
-        if (why.isEmpty() && user != null) why = refusal(users, user, request, settings.isAudited());
+        if (why.isEmpty() && user != null) why = rejection(users, user, request, settings.isAudited());
         if (why.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_DENIED, 1);
             log.denied(name, request.command().code(), request.remote(), why.get(), !isEnforcing());
@@ -179,13 +180,13 @@ public final class AccessControl {
 
     /// Why a gRPC call is denied, whatever the mode: nobody signed it, the signature is wrong, or the user lacks a
     /// permission. `call` is its name for the log.
-    public Optional<String> refusal(
+    public Optional<String> rejection(
             Optional<SignedText> proof, List<RequiredAccess> needed, String call, Address remote) {
         var users = table();
         var name = proof.map(SignedText::user).orElse(null);
         var user = name == null ? null : users.user(name);
         var why = faultOfSender(name, user, signature -> signature.isOn(proof.orElseThrow()));
-        if (why.isEmpty() && user != null) why = refusal(users, user, needed, remote.host());
+        if (why.isEmpty() && user != null) why = rejection(users, user, needed, remote.host());
         if (why.isEmpty()) return why;
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
         log.denied(name == null ? "-" : name, call, remote.toString(), why.get());
@@ -208,7 +209,7 @@ public final class AccessControl {
     /// Why a change of users or policies is not made, whatever the mode, and whichever node let it in: one of an
     /// earlier version lets in all that reaches it while it is permissive. For the first shard's leader, whose
     /// log has `users`.
-    public Optional<Response> refusalOfChange(AccessTable users, ArrivedRequest request) {
+    public Optional<Response> rejectionOfChange(AccessTable users, ArrivedRequest request) {
         if (!isGuarded(users, request.command().code())) return Optional.empty();
         var denial = denial(users, request, false);
         denial.ifPresent(why -> {
@@ -247,17 +248,17 @@ public final class AccessControl {
 
     /// Why a request that names a message by its place may not have it: it says at most which topic that is of,
     /// and may be wrong. For requests that were admitted, here or where they came from.
-    public Optional<Response> refusal(Request.OfMessage request, ArrivedRequest by, String topic) {
+    public Optional<Response> rejection(Request.OfMessage request, ArrivedRequest by, String topic) {
         var name = settings.mode() == AccessMode.ENFORCING ? by.user() : null;
         var user = name == null ? null : table().user(name);
         if (user == null || user.isSuper()) return Optional.empty();
-        var why = refusal(
+        var why = rejection(
                 table(),
                 user,
                 new ToResource(Resource.ofTopic(topic), request.onTopic()),
                 by.remote().host());
         why.ifPresent(reason -> denied(by, reason));
-        return why.map(reason -> Response.refuse(ResponseCode.NO_PERMISSION, reason));
+        return why.map(reason -> Response.reject(ResponseCode.NO_PERMISSION, reason));
     }
 
     /// Whether a super user signed this request, whatever the mode.
@@ -270,39 +271,40 @@ public final class AccessControl {
     }
 
     /// Why a user who gives the secret itself, as over HTTP, may not do this.
-    public Optional<String> refusal(Credentials given, OperatorAccess needed, String what, String host) {
-        var why = refusal(given, needed, host);
+    public Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
+        var why = rejection(given, needed, host);
         if (why.isPresent()) log.denied(given.user(), what, host, why.get());
         else if (settings.isAudited() && needed.onCluster() != Action.GET) log.admitted(given.user(), what, host);
         return why;
     }
 
-    private Optional<String> refusal(Credentials given, OperatorAccess needed, String host) {
+    private Optional<String> rejection(Credentials given, OperatorAccess needed, String host) {
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
         var user = table().user(given.user());
         boolean isKnown = user != null && user.isEnabled() && signatures.isSecretOf(user, given.secret());
         if (user == null || !isKnown) return Optional.of("the user does not exist, or the secret is wrong");
         return user.isSuper()
                 ? Optional.empty()
-                : refusal("User:" + user.name(), table().effectiveAcl(user.name()), needed, host);
+                : rejection("User:" + user.name(), table().effectiveAcl(user.name()), needed, host);
     }
 
-    private Optional<String> refusal(String who, Acl acl, OperatorAccess needed, String host) {
-        var why = refusal(who, acl, new ToResource(cluster, EnumSet.of(needed.onCluster())), host);
+    private Optional<String> rejection(String who, Acl acl, OperatorAccess needed, String host) {
+        var why = rejection(who, acl, new ToResource(cluster, EnumSet.of(needed.onCluster())), host);
         if (why.isEmpty() || needed.instead().isEmpty()) return why;
         return needed.instead().get().stream()
-                .flatMap(one -> refusal(who, acl, one, host).stream())
+                .flatMap(one -> rejection(who, acl, one, host).stream())
                 .findFirst();
     }
 
     /// Why a person with these roles, for whom a provider vouches, may not do this. The name is only
     /// for the log: no user of the cluster has one with a colon.
-    public Optional<String> refusal(
+    public Optional<String> rejection(
             String person, Collection<String> roles, OperatorAccess needed, String what, String host) {
         var name = "person:" + person;
         var ofRoles =
                 roles.stream().map(role -> table().acl(RoleName.asUser(role))).toList();
-        var why = knowsUsers() ? refusal(name, Acl.none(name).and(ofRoles), needed, host) : Optional.of(UNKNOWN_USERS);
+        var why =
+                knowsUsers() ? rejection(name, Acl.none(name).and(ofRoles), needed, host) : Optional.of(UNKNOWN_USERS);
         if (why.isPresent()) log.denied(name, what, host, why.get());
         else if (settings.isAudited() && needed.onCluster() != Action.GET) log.admitted(name, what, host);
         return why;
@@ -312,7 +314,7 @@ public final class AccessControl {
         var name = request.user();
         var user = name == null ? null : users.user(name);
         var why = faultOfSender(name, user, on(RequestFrames.write(request)));
-        if (why.isEmpty() && user != null) why = refusal(users, user, request, isAudited);
+        if (why.isEmpty() && user != null) why = rejection(users, user, request, isAudited);
         return why.map(AccessControl::denied);
     }
 
@@ -329,10 +331,10 @@ public final class AccessControl {
     }
 
     /// Why its sender, who is known, may not ask this.
-    private Optional<String> refusal(AccessTable users, User user, ArrivedRequest request, boolean isAudited) {
+    private Optional<String> rejection(AccessTable users, User user, ArrivedRequest request, boolean isAudited) {
         if (user.isSuper() && !isAudited) return Optional.empty();
         var needed = request.command().needs(request.content(), cluster);
-        var why = refusal(users, user, needed, request.remote().host());
+        var why = rejection(users, user, needed, request.remote().host());
         if (why.isEmpty() && isAudited) log.admitted(user, request, needed);
         return why;
     }
@@ -341,19 +343,19 @@ public final class AccessControl {
     private Optional<String> fault(User user, Predicate<RequestSignature> isRight) {
         if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))
-            return Optional.of(
-                    "the secret of User:" + user.name() + " was stored under a different key: start the node" + " with the secret-file used then, or set a new secret");
+            return Optional.of("the secret of User:" + user.name() + " was stored under a different key: start the node"
+                    + " with the secret-file used then, or set a new secret");
         return signatures.find(user, isRight).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
     }
 
-    private static Optional<String> refusal(AccessTable users, User user, List<RequiredAccess> needed, String host) {
+    private static Optional<String> rejection(AccessTable users, User user, List<RequiredAccess> needed, String host) {
         if (user.isSuper()) return Optional.empty();
         return needed.stream()
-                .flatMap(one -> refusal(users, user, one, host).stream())
+                .flatMap(one -> rejection(users, user, one, host).stream())
                 .findFirst();
     }
 
-    private static Optional<String> refusal(AccessTable users, User user, RequiredAccess needed, String host) {
+    private static Optional<String> rejection(AccessTable users, User user, RequiredAccess needed, String host) {
         return switch (needed) {
             case RequiredAccess.ToUser(var name, var isMadeSuper) -> {
                 var other = users.user(name);
@@ -361,11 +363,12 @@ public final class AccessControl {
                 yield isAboutSuper ? Optional.of("The super user can only be changed by super user") : Optional.empty();
             }
             case RequiredAccess.ToSettings _ -> Optional.of("Settings can only be changed by super user");
-            case ToResource resource -> refusal("User:" + user.name(), users.effectiveAcl(user.name()), resource, host);
+            case ToResource resource ->
+                rejection("User:" + user.name(), users.effectiveAcl(user.name()), resource, host);
         };
     }
 
-    private static Optional<String> refusal(String who, Acl acl, ToResource needed, String host) {
+    private static Optional<String> rejection(String who, Acl acl, ToResource needed, String host) {
         var entry = acl.decisive(needed.resource(), needed.anyOf(), host);
         if (entry.isPresent() && entry.get().isAllowed()) return Optional.empty();
         return Optional.of(who + " has no permission to access " + needed.resource() + " from " + host + ", "

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /// Logs denied requests and, as an audit trail, changes, each with its user. Thread-safe.
 ///
-/// A client can cause any number of denials, so each period logs at most `MOST_IN_A_PERIOD` of them, followed by the
+/// A client can cause any number of denials, so each period logs at most `MAX_IN_A_PERIOD` of them, followed by the
 /// number suppressed. Audited actions are always logged.
 final class AccessLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
@@ -28,7 +28,7 @@ final class AccessLog {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
 
     private static final long PERIOD_NANOS = 10_000_000_000L;
-    private static final int MOST_IN_A_PERIOD = 20;
+    private static final int MAX_IN_A_PERIOD = 20;
     /// Who needs one of these uses messages and progress; all else is administration.
     private static final Set<Action> EVERYDAY =
             Collections.unmodifiableSet(EnumSet.of(Action.PUB, Action.SUB, Action.GET, Action.LIST));
@@ -62,10 +62,10 @@ final class AccessLog {
         long now = clock.nanos();
         long end = periodEndNanos.get();
         if (now - end >= 0 && periodEndNanos.compareAndSet(end, now + PERIOD_NANOS)) {
-            long leftOut = inPeriod.getAndSet(0) - MOST_IN_A_PERIOD;
+            long leftOut = inPeriod.getAndSet(0) - MAX_IN_A_PERIOD;
             if (leftOut > 0) LOG.warn("denials omitted from this log={}", leftOut);
         }
-        return inPeriod.getAndIncrement() < MOST_IN_A_PERIOD;
+        return inPeriod.getAndIncrement() < MAX_IN_A_PERIOD;
     }
 
     void admitted(User user, ArrivedRequest request, List<RequiredAccess> needed) {

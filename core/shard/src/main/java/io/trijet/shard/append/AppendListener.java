@@ -7,5 +7,5 @@ public interface AppendListener {
     /// Ignores the outcome.
     AppendListener NOBODY = _ -> {};
 
-    void told(AppendOutcome outcome);
+    void reported(AppendOutcome outcome);
 }

@@ -33,7 +33,7 @@ public final class Appender {
     private long leadsFrom;
     private boolean open;
     private boolean fenced;
-    private boolean storedOnlyTold = true;
+    private boolean storedOnlyReported = true;
     private long lastTimestamp;
     private Lane.@Nullable Timer alarm;
 
@@ -105,7 +105,7 @@ public final class Appender {
         }
         waiting.add(end, clock.nanos() + timeoutNanos, payloadBytes, waiter);
         replication.onAppended();
-        if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) tellStoredOnlyLater();
+        if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) reportStoredOnlyLater();
         setAlarm();
         return end;
     }
@@ -116,9 +116,9 @@ public final class Appender {
         assert lane.isCurrent();
         assert open : "nothing is reported while not the leader";
         if (log.end() <= replication.safeEnd()) {
-            waiter.told(AppendOutcome.SAFE);
+            waiter.reported(AppendOutcome.SAFE);
         } else if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) {
-            waiter.told(AppendOutcome.NO_REPLICA);
+            waiter.reported(AppendOutcome.NO_REPLICA);
         } else {
             waiting.add(log.end(), clock.nanos() + timeoutNanos, 0, waiter);
             setAlarm();
@@ -130,8 +130,8 @@ public final class Appender {
     public AppendListener untilServed(AppendListener waiter) {
         return outcome -> {
             if (outcome == AppendOutcome.SAFE)
-                replication.whenServed(replication.safeEnd(), () -> waiter.told(outcome));
-            else waiter.told(outcome);
+                replication.whenServed(replication.safeEnd(), () -> waiter.reported(outcome));
+            else waiter.reported(outcome);
         };
     }
 
@@ -147,7 +147,7 @@ public final class Appender {
     /// The leadership has ended: the outcome of pending records is unknown.
     public void close() {
         open = false;
-        waiting.tellAll(AppendOutcome.UNKNOWN);
+        waiting.broadcast(AppendOutcome.UNKNOWN);
     }
 
     public void safe(long safeEnd) {
@@ -167,16 +167,17 @@ public final class Appender {
     }
 
     public void acknowledgement(Acknowledgement acknowledgement) {
-        if (acknowledgement == Acknowledgement.STORED_ONLY) waiting.tellAll(AppendOutcome.NO_REPLICA);
+        if (acknowledgement == Acknowledgement.STORED_ONLY) waiting.broadcast(AppendOutcome.NO_REPLICA);
     }
 
     /// Reported at the end of the pass, after the write that replication deferred.
-    private void tellStoredOnlyLater() {
-        if (!storedOnlyTold) return;
-        storedOnlyTold = false;
+    private void reportStoredOnlyLater() {
+        if (!storedOnlyReported) return;
+        storedOnlyReported = false;
         lane.defer(() -> {
-            storedOnlyTold = true;
-            if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) waiting.tellAll(AppendOutcome.NO_REPLICA);
+            storedOnlyReported = true;
+            if (replication.acknowledgement() == Acknowledgement.STORED_ONLY)
+                waiting.broadcast(AppendOutcome.NO_REPLICA);
         });
     }
 

@@ -50,7 +50,7 @@ public final class PendingAppends {
     void safe(long safeEnd, LongConsumer deadlinesMet) {
         while (count > 0 && ends[head] <= safeEnd) {
             if (sizes[head] > 0) deadlinesMet.accept(deadlines[head]);
-            remove().told(AppendOutcome.SAFE);
+            remove().reported(AppendOutcome.SAFE);
         }
     }
 
@@ -58,13 +58,13 @@ public final class PendingAppends {
     void expire(long nowNanos, LongFunction<AppendOutcome> outcomeOf) {
         while (count > 0 && deadlines[head] - nowNanos <= 0) {
             var outcome = outcomeOf.apply(ends[head]);
-            remove().told(outcome);
+            remove().reported(outcome);
         }
     }
 
     /// Reports all records.
-    void tellAll(AppendOutcome outcome) {
-        while (count > 0) remove().told(outcome);
+    void broadcast(AppendOutcome outcome) {
+        while (count > 0) remove().reported(outcome);
     }
 
     /// The first deadline. There must be a record.

@@ -47,7 +47,7 @@ public final class Archiver {
 
     private static final long REST_NANOS = Duration.ofSeconds(10).toNanos();
     /// Files of one broker name: 25 TiB, if they are full.
-    private static final int MOST_FILES = 100_000;
+    private static final int MAX_FILES = 100_000;
     /// Parts of a shard that messages are archived of. `hasCaughtUp`: its state is that of now.
     public record Sources(
             KeptArchive archive,
@@ -79,7 +79,7 @@ public final class Archiver {
 
     private long seenEnd;
     private long seenNanos;
-    private boolean isFullTold;
+    private boolean isFullReported;
     /// The last attempt to store a file has failed, and was logged.
     private boolean hasFailed;
 
@@ -191,13 +191,13 @@ public final class Archiver {
 
     /// All replicas keep the list in memory, and send it in snapshots.
     private boolean isFull(int files) {
-        boolean isFull = files >= MOST_FILES;
-        if (isFull && !isFullTold)
+        boolean isFull = files >= MAX_FILES;
+        if (isFull && !isFullReported)
             logger.error(
                     "the archive has {} files of {} and accepts no more: lower the retention of topics",
                     files,
                     context.name());
-        isFullTold = isFull;
+        isFullReported = isFull;
         return isFull;
     }
 
@@ -232,7 +232,7 @@ public final class Archiver {
             public void came(Long bytes) {
                 boolean isWhole = bytes == upload.content().bytes();
                 boolean leads = sources.appender.isOpen() && sources.appender.leadsFrom() == leadsFrom;
-                if (isWhole && leads) tell(upload, name, newestMillis);
+                if (isWhole && leads) report(upload, name, newestMillis);
                 else if (isWhole) isStoring = false;
                 else failed(new IOException("the archived object has " + bytes + " bytes"));
             }
@@ -246,7 +246,8 @@ public final class Archiver {
                 if (hasFailed) return;
                 hasFailed = true;
                 logger.warn(
-                        "messages stay on the nodes' disks because the upload" + " to the archive failed: {} broker={} object={}",
+                        "messages stay on the nodes' disks because the upload"
+                                + " to the archive failed: {} broker={} object={}",
                         why.getMessage(),
                         context.name(),
                         name);
@@ -254,7 +255,7 @@ public final class Archiver {
         });
     }
 
-    private void tell(KeptArchive.Upload upload, String name, long newestMillis) {
+    private void report(KeptArchive.Upload upload, String name, long newestMillis) {
         hasFailed = false;
         var file = upload.as(name, newestMillis);
         reservation = Optional.empty();

@@ -98,7 +98,8 @@ final class ObjectDeleter {
             // It stays released, and is in a later round.
             @Override
             public void failed(IOException why) {
-                logger.warn("cannot delete {} from the archive: {} broker={}", object, why.getMessage(), context.name());
+                logger.warn(
+                        "cannot delete {} from the archive: {} broker={}", object, why.getMessage(), context.name());
                 if (--unanswered == 0) forget(done);
             }
         });

@@ -258,7 +258,8 @@ public final class ClientRegistry {
                 int tags = Math.max(
                         subscription.tags().size(), subscription.tagHashes().size());
                 if (tags > MAX_TAGS) {
-                    return tags + " tags in one subscription of group " + membership.group() + ", the maximum is " + MAX_TAGS;
+                    return tags + " tags in one subscription of group " + membership.group() + ", the maximum is "
+                            + MAX_TAGS;
                 }
             }
         }

@@ -37,7 +37,8 @@ public enum Limit {
     MAX_PARKED_BYTES(64L << 20, "memory for these requests"),
     ARCHIVE_AFTER(
             4L << 30,
-            "kept messages on a node's disk, per broker name," + " above which the oldest are stored only in the archive, if there is one"),
+            "kept messages on a node's disk, per broker name,"
+                    + " above which the oldest are stored only in the archive, if there is one"),
     /// A pull is answered with at most so many messages.
     MAX_PULL_MESSAGES(32, 10_000, ""),
     /// A pull is answered with at most so many bytes, or with one message.
@@ -84,25 +85,25 @@ public enum Limit {
 
     private final Unit unit;
     private final long standard;
-    private final long most;
+    private final long max;
     private final String meaning;
 
-    Limit(int standard, int most, String meaning) {
-        this(Unit.COUNT, standard, most, meaning);
+    Limit(int standard, int max, String meaning) {
+        this(Unit.COUNT, standard, max, meaning);
     }
 
     Limit(long standard, String meaning) {
         this(Unit.BYTES, standard, Long.MAX_VALUE, meaning);
     }
 
-    Limit(Duration standard, Duration most) {
-        this(Unit.NANOS, standard.toNanos(), most.toNanos(), "");
+    Limit(Duration standard, Duration max) {
+        this(Unit.NANOS, standard.toNanos(), max.toNanos(), "");
     }
 
-    Limit(Unit unit, long standard, long most, String meaning) {
+    Limit(Unit unit, long standard, long max, String meaning) {
         this.unit = unit;
         this.standard = standard;
-        this.most = most;
+        this.max = max;
         this.meaning = meaning;
     }
 
@@ -126,11 +127,11 @@ public enum Limit {
     }
 
     void check(long value) {
-        if (value >= 1 && value <= most) return;
+        if (value >= 1 && value <= max) return;
         throw new IllegalArgumentException(
                 unit == Unit.NANOS
-                        ? key() + " must be above 0 and at most " + Duration.ofNanos(most) + ", was "
+                        ? key() + " must be above 0 and at most " + Duration.ofNanos(max) + ", was "
                                 + Duration.ofNanos(value)
-                        : key() + " must be 1 to " + most + ", was " + value);
+                        : key() + " must be 1 to " + max + ", was " + value);
     }
 }

@@ -30,7 +30,7 @@ public final class LiveSettings {
     private volatile NodeConfig.Settings now;
     private volatile Changes changes = Changes.NONE;
     /// The most recently received changes, whether usable or not.
-    private Changes told = Changes.NONE;
+    private Changes reported = Changes.NONE;
 
     public LiveSettings(NodeConfig.Settings first, SettingsReader reader) {
         this.first = first;
@@ -67,13 +67,14 @@ public final class LiveSettings {
 
     /// These hold from now on, unless they do not fit to what only this node has: then all stays as it is.
     public void change(Changes wanted) {
-        if (wanted.equals(told)) return;
-        told = wanted;
+        if (wanted.equals(reported)) return;
+        reported = wanted;
         try {
             now = reader.settings(first, wanted.cluster, wanted.node);
         } catch (IllegalArgumentException e) {
             logger.warn(
-                    "the cluster's settings conflict with this node's" + " configuration file and are ignored reason=\"{}\"",
+                    "the cluster's settings conflict with this node's"
+                            + " configuration file and are ignored reason=\"{}\"",
                     e.getMessage());
             return;
         }

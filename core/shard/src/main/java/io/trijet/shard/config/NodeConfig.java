@@ -137,10 +137,10 @@ public record NodeConfig(
             NameServerSettings nameServer,
             SiteSettings site) {
         public Settings {
-            int most = limits.count(Limit.MAX_QUEUES_PER_TOPIC);
-            if (creation.topicQueues() < 1 || creation.topicQueues() > most)
+            int max = limits.count(Limit.MAX_QUEUES_PER_TOPIC);
+            if (creation.topicQueues() < 1 || creation.topicQueues() > max)
                 throw new IllegalArgumentException(
-                        "topic-queues must be 1 to " + most + ", was " + creation.topicQueues());
+                        "topic-queues must be 1 to " + max + ", was " + creation.topicQueues());
         }
 
         public static Settings defaults(StorageConfig storage, FlushMode flush) {
@@ -319,7 +319,8 @@ public record NodeConfig(
 
     private static void checkShards(List<String> shards, ReplicationMode mode) {
         if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
-            throw new IllegalArgumentException("the number of broker names must be 1 to " + MAX_SHARDS + ", was " + shards.size());
+            throw new IllegalArgumentException(
+                    "the number of broker names must be 1 to " + MAX_SHARDS + ", was " + shards.size());
         }
         if (mode == ReplicationMode.SINGLE && shards.size() != 1) {
             throw new IllegalArgumentException("mode SINGLE allows one broker name, was given " + shards);
@@ -338,7 +339,8 @@ public record NodeConfig(
         if (shard.isBlank() || shard.length() > MAX_SHARD_CHARS)
             return Optional.of("a broker name must have 1 to " + MAX_SHARD_CHARS + " characters, was '" + shard + "'");
         if (!shard.chars().allMatch(c -> c > ' ' && c < 127 && c != ',' && c != '='))
-            return Optional.of("a broker name must be printable ASCII other than space, comma and =, was '" + shard + "'");
+            return Optional.of(
+                    "a broker name must be printable ASCII other than space, comma and =, was '" + shard + "'");
         return RESERVED.contains(shard)
                 ? Optional.of("a broker name cannot be " + shard + ": choose another name")
                 : Optional.empty();
@@ -346,9 +348,10 @@ public record NodeConfig(
 
     private static void checkMembers(NodeId self, List<Member> members, ReplicationMode mode) {
         // A node that joins later is configured for those that it asks, and itself.
-        int most = mode == ReplicationMode.RAFT ? MAX_FORMED + 1 : MAX_FORMED;
-        if (members.isEmpty() || members.size() > most) {
-            throw new IllegalArgumentException("the number of members must be 1 to " + MAX_FORMED + ", was " + members.size());
+        int max = mode == ReplicationMode.RAFT ? MAX_FORMED + 1 : MAX_FORMED;
+        if (members.isEmpty() || members.size() > max) {
+            throw new IllegalArgumentException(
+                    "the number of members must be 1 to " + MAX_FORMED + ", was " + members.size());
         }
         var seen = new HashSet<NodeId>();
         for (var member : members) {

@@ -66,7 +66,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         public static Optional<String> faultOfRack(String rack) {
             return rack.matches("[A-Za-z0-9._-]{0," + MAX_RACK_CHARS + "}")
                     ? Optional.empty()
-                    : Optional.of("a rack name can have at most " + MAX_RACK_CHARS + " letters, digits, dots, _ and -, was '" + rack + "'");
+                    : Optional.of("a rack name can have at most " + MAX_RACK_CHARS
+                            + " letters, digits, dots, _ and -, was '" + rack + "'");
         }
 
         private static Listed parse(String text) {
@@ -158,9 +159,10 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     }
 
     /// This list with the given replication factor for the given number of shards; 0 means a replica on every node.
-    public NodeList withCopies(int copies, int shards) {
-        boolean isSame = copies == placement.copies();
-        return new NodeList(number, nodes, added, isSame ? placement : placement.with(copies, shards)).fitted();
+    public NodeList withReplicationFactor(int replicationFactor, int shards) {
+        boolean isSame = replicationFactor == placement.replicationFactor();
+        return new NodeList(number, nodes, added, isSame ? placement : placement.with(replicationFactor, shards))
+                .fitted();
     }
 
     /// The next one, in which each of these shards, which one of the two nodes keeps, is kept by the other. Empty if
@@ -244,13 +246,13 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
 
     /// Whether the node is to have the messages of the shard.
     public boolean keeps(int shard, NodeId node) {
-        int number = placement.copies() == 0 ? -1 : numberOf(node);
+        int number = placement.replicationFactor() == 0 ? -1 : numberOf(node);
         return number < 0 || placement.keeps(shard, number);
     }
 
     /// The same, and the node is not one that follows the shard without a vote because others are enough.
     boolean mayLead(int shard, NodeId node) {
-        int number = placement.copies() == 0 ? -1 : numberOf(node);
+        int number = placement.replicationFactor() == 0 ? -1 : numberOf(node);
         return number < 0 || (placement.keeps(shard, number) && placement.votes(shard, number));
     }
 
@@ -284,7 +286,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         var text = new StringBuilder().append(number);
         for (var listed : nodes) text.append(' ').append(listed);
         for (var shard : added) text.append(' ').append(shard);
-        if (placement.copies() > 0) text.append(' ').append(placement);
+        if (placement.replicationFactor() > 0) text.append(' ').append(placement);
         return text.toString();
     }
 }

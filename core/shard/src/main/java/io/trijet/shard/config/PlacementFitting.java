@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 ///
 /// The first shard has replicas everywhere; its voters move only to replace one that has left, or to another rack.
 final class PlacementFitting {
-    private final int copies;
+    private final int replicationFactor;
     private final MemberSet nodes;
     private final List<String> racks;
     private final List<MemberSet> before;
@@ -41,8 +41,8 @@ final class PlacementFitting {
         }
     }
 
-    PlacementFitting(int copies, List<MemberSet> byShard, MemberSet nodes, List<String> racks) {
-        this.copies = copies;
+    PlacementFitting(int replicationFactor, List<MemberSet> byShard, MemberSet nodes, List<String> racks) {
+        this.replicationFactor = replicationFactor;
         this.nodes = nodes;
         this.racks = racks;
         before = byShard;
@@ -54,7 +54,7 @@ final class PlacementFitting {
 
     List<MemberSet> fitted() {
         voteInFirst();
-        for (int shard = 1; shard < placed.size(); shard++) count(shard, copies);
+        for (int shard = 1; shard < placed.size(); shard++) count(shard, replicationFactor);
         while (passOn()) {}
         for (var next = bestMove(1, placed.size()); next.isPresent(); next = bestMove(1, placed.size())) {
             make(next.get());
@@ -65,7 +65,7 @@ final class PlacementFitting {
 
     private void voteInFirst() {
         boolean haveAllVoted = before.getFirst().isEmpty();
-        boolean areChosen = !haveAllVoted || nodes.size() > Placement.MOST_VOTERS;
+        boolean areChosen = !haveAllVoted || nodes.size() > Placement.MAX_VOTERS;
         if (!areChosen || nodes.size() <= Placement.FIRST_VOTERS) {
             placed.set(0, MemberSet.NONE);
             return;
@@ -89,23 +89,23 @@ final class PlacementFitting {
     /// which passes on the next, until the chain reaches a node that holds at least two fewer than the first. False
     /// if there is no such chain.
     private boolean passOn() {
-        int least = leastKept();
+        int min = minKept();
         for (int i = 0; i < nodes.size(); i++) {
             int from = nodes.at(i);
             var path = new ArrayDeque<Move>();
             passed.clear();
-            if (kept[from] - 2 < least || !findPath(from, kept[from] - 2, path)) continue;
+            if (kept[from] - 2 < min || !findPath(from, kept[from] - 2, path)) continue;
             path.forEach(this::make);
             return true;
         }
         return false;
     }
 
-    private int leastKept() {
+    private int minKept() {
         return nodes.stream().map(node -> kept[node]).min().orElse(0);
     }
 
-    private boolean findPath(int from, int most, ArrayDeque<Move> path) {
+    private boolean findPath(int from, int max, ArrayDeque<Move> path) {
         passed.set(from);
         for (int shard = 1; shard < placed.size(); shard++) {
             int passing = shard;
@@ -116,7 +116,7 @@ final class PlacementFitting {
                 int to = nodes.at(i);
                 if (passed.get(to) || has(shard, to) || crowd(shard, to) > crowd(shard, from)) continue;
                 path.add(new Move(shard, from, to, 0, 0, true));
-                if (kept[to] <= most || findPath(to, most, path)) return true;
+                if (kept[to] <= max || findPath(to, max, path)) return true;
                 path.removeLast();
             }
         }
@@ -125,7 +125,7 @@ final class PlacementFitting {
 
     /// Of the shards from `first` to before `end`.
     private Optional<Move> bestMove(int first, int end) {
-        int least = leastKept();
+        int min = minKept();
         Optional<Move> best = Optional.empty();
         for (int shard = first; shard < end; shard++) {
             var keeping = placed.get(shard);
@@ -138,7 +138,7 @@ final class PlacementFitting {
                         node,
                         node,
                         crowd(shard, node),
-                        shard == 0 ? 0 : kept[node] - 1 - least,
+                        shard == 0 ? 0 : kept[node] - 1 - min,
                         isNew(shard, node));
                 if (!ideal.beats(best)) continue;
                 var move = move(shard, node);

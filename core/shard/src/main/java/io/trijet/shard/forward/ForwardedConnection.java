@@ -7,7 +7,7 @@ import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.CloseListeners;
-import io.trijet.shard.request.MemberConnection;
+import io.trijet.shard.request.RemoteClientConnection;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 ///
 /// The response goes back to the node that forwarded the request. Closing this connection closes the client's
 /// connection there; a request that is given back may be served elsewhere.
-public final class ForwardedConnection implements MemberConnection {
+public final class ForwardedConnection implements RemoteClientConnection {
     /// Far below the limit of the member network; clients accept only smaller frames.
     static final int MAX_ANSWER_BYTES = 24 << 20;
 
@@ -68,15 +68,15 @@ public final class ForwardedConnection implements MemberConnection {
 
     @Override
     public void close(String why) {
-        if (end()) tell(new ForwardedMessage.Closed(request.boot(), request.id()));
+        if (end()) report(new ForwardedMessage.Closed(request.boot(), request.id()));
     }
 
     @Override
     public void giveBack() {
-        if (end()) tell(new ForwardedMessage.GivenBack(request.boot(), request.id()));
+        if (end()) report(new ForwardedMessage.GivenBack(request.boot(), request.id()));
     }
 
-    private void tell(ForwardedMessage end) {
+    private void report(ForwardedMessage end) {
         network.send(via, NodeConfig.FORWARD_CHANNEL, end.head(), MemorySegment.NULL);
     }
 

@@ -13,7 +13,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.ArrivedRequest;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class Forwarder {
     private final Clock clock;
     private final Meter meter;
     private final Lane lane;
-    private final PendingRoom room;
+    private final PendingRequestLimit room;
     private final long budgetNanos;
     private final long boot;
     private final Limits frameLimits;
@@ -77,7 +77,8 @@ public final class Forwarder {
         lane = environment.lanes().apply(CHANNEL);
         served = new ServedRequests(config, environment, lane);
         var limits = config.limits();
-        room = new PendingRoom("forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
+        room = new PendingRequestLimit(
+                "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
         oneWay = new OneWayRequests(limits, meter);
         frameLimits = config.settings().protocol();
         electsLeaders = config.electsLeaders();
@@ -115,7 +116,7 @@ public final class Forwarder {
         var bytes = FrameCodec.encode(RequestFrames.write(request));
         if (!room.take(bytes.byteSize())) {
             meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
-            if (!request.isOneWay()) request.connection().close(room.refusal());
+            if (!request.isOneWay()) request.connection().close(room.rejection());
             return;
         }
         var own =

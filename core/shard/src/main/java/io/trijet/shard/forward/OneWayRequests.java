@@ -11,7 +11,7 @@ import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.CloseListeners;
-import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.PendingRequestLimit;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -23,13 +23,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// knowing. Adopted requests use at most half of the forwarding limits, so that they cannot crowd out waiting clients;
 /// the rest stay one-way.
 public final class OneWayRequests {
-    private final PendingRoom room;
+    private final PendingRequestLimit room;
     private final Meter meter;
     private volatile boolean isClosed;
 
     OneWayRequests(BrokerLimits limits, Meter meter) {
         this.meter = meter;
-        room = new PendingRoom(
+        room = new PendingRequestLimit(
                 "forwarded", limits.count(Limit.MAX_FORWARDED) / 2, limits.get(Limit.MAX_FORWARDED_BYTES) / 2);
     }
 

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 /// order does not reveal which process is alive.
 final class SeenRequests {
     static final int WINDOW = 65_536;
-    private static final int MOST_PROCESSES = 3;
+    private static final int MAX_PROCESSES = 3;
 
     /// Keyed by `boot`, the most recently seen last.
     private final LinkedHashMap<Long, Window> windows = new LinkedHashMap<>(4, 1, true);
@@ -21,7 +21,7 @@ final class SeenRequests {
     boolean isNew(long boot, long id) {
         if (id < 0) return false;
         var window = windows.computeIfAbsent(boot, _ -> new Window());
-        if (windows.size() > MOST_PROCESSES) windows.pollFirstEntry();
+        if (windows.size() > MAX_PROCESSES) windows.pollFirstEntry();
         return window.isNew(id);
     }
 

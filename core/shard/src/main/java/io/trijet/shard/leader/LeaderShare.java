@@ -27,7 +27,7 @@ public final class LeaderShare implements LeaderCounts {
 
     @Override
     public boolean isTooMuch() {
-        return of(config.self()) > most() && number == firstToGo();
+        return of(config.self()) > max() && number == firstToGo();
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class LeaderShare implements LeaderCounts {
         return count;
     }
 
-    private int most() {
+    private int max() {
         int others = Math.max(1, config.members().size() - 1);
         return Math.max(ALWAYS_FINE, Math.ceilDiv(config.shards().size(), others));
     }

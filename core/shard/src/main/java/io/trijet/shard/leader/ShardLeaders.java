@@ -62,7 +62,7 @@ public final class ShardLeaders {
     }
 
     /// On the shard's lane.
-    public void tell(int shardNumber, long term, Optional<NodeId> leader, boolean isHere, long nowNanos) {
+    public void report(int shardNumber, long term, Optional<NodeId> leader, boolean isHere, long nowNanos) {
         var before = leads.get(shardNumber);
         long since = before.leader.equals(leader) ? before.sinceNanos : nowNanos;
         var now = new Lead(term, leader, isHere, since);

@@ -24,10 +24,10 @@ public final class ShardLeadership {
     private final NodeConfig config;
     private final String shard;
 
-    private final ArrayDeque<Question> questions = new ArrayDeque<>();
+    private final ArrayDeque<PendingCheck> queries = new ArrayDeque<>();
 
     /// It was asked in `term`, when the log was safe up to `position`.
-    private record Question(long term, long position, Runnable then, Runnable otherwise) {}
+    private record PendingCheck(long term, long position, Runnable then, Runnable otherwise) {}
 
     /// `indexedEnd` is where every index of the log has come to.
     public ShardLeadership(
@@ -58,18 +58,18 @@ public final class ShardLeadership {
     public void whenCertain(Runnable then, Runnable otherwise) {
         replication.confirmLead(
                 () -> {
-                    questions.add(new Question(term(), replication.safeEnd(), then, otherwise));
-                    answerQuestions();
+                    queries.add(new PendingCheck(term(), replication.safeEnd(), then, otherwise));
+                    completeChecks();
                 },
                 otherwise);
     }
 
     /// The indexes have come further, or the leadership has changed.
-    public void answerQuestions() {
-        for (var first = questions.peek(); first != null; first = questions.peek()) {
+    public void completeChecks() {
+        for (var first = queries.peek(); first != null; first = queries.peek()) {
             boolean leads = replication.leadership() instanceof Leadership.Leading(long term) && term == first.term;
             if (leads && indexedEnd.getAsLong() < first.position) return;
-            questions.remove();
+            queries.remove();
             (leads ? first.then : first.otherwise).run();
         }
     }
@@ -101,7 +101,7 @@ public final class ShardLeadership {
     }
 
     /// Why nothing can be written here.
-    public String refusal() {
+    public String rejection() {
         var leader = leader();
         if (leader.isEmpty()) {
             var remedy = config.electsLeaders()
@@ -109,6 +109,7 @@ public final class ShardLeadership {
                     : "start the last leader, or promote a node";
             return "node " + config.self() + " is not the leader of " + shard + " and knows no leader; " + remedy;
         }
-        return "node " + config.self() + " is not the leader of " + shard + "; the leader is " + leader.get() + " at " + config.member(leader.get()).broker();
+        return "node " + config.self() + " is not the leader of " + shard + "; the leader is " + leader.get() + " at "
+                + config.member(leader.get()).broker();
     }
 }

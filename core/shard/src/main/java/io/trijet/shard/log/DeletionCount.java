@@ -32,7 +32,7 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     private final Supplier<? extends Catalog> catalog;
 
     /// Messages in records `[from, to)` are counted, unless their topic's own time is above `logMillis`.
-    private record Question(long from, long to, long logMillis, QueryCaller<Long> answer) {}
+    private record Query(long from, long to, long logMillis, QueryCaller<Long> answer) {}
 
     public DeletionCount(
             ShardContext context,
@@ -52,13 +52,13 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
         context.lane()
                 .post(() -> guard(messages, () -> {
                     var now = cluster.limits();
-                    var question = new Question(
+                    var query = new Query(
                             startBy(now),
                             startBy(after.limits(now)),
                             after.smallestKnown(ComparedSetting.RETENTION),
                             messages);
-                    if (question.to <= question.from) messages.accept(0L);
-                    else step(question, queues.ranges().keySet().iterator(), 0);
+                    if (query.to <= query.from) messages.accept(0L);
+                    else step(query, queues.ranges().keySet().iterator(), 0);
                 }));
     }
 
@@ -71,24 +71,23 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     }
 
     /// Without an answer the caller reports that the number is unknown.
-    private void step(Question question, Iterator<QueueKey> left, long before) {
+    private void step(Query query, Iterator<QueueKey> left, long before) {
         if (!log.isOpen()) return;
         try {
             long count = before;
-            for (int i = 0; i < QUEUES_PER_STEP && left.hasNext(); i++) count += count(question, left.next());
+            for (int i = 0; i < QUEUES_PER_STEP && left.hasNext(); i++) count += count(query, left.next());
             long counted = count;
-            if (left.hasNext())
-                context.lane().yieldThen(() -> guard(question.answer, () -> step(question, left, counted)));
-            else question.answer.accept(counted);
+            if (left.hasNext()) context.lane().yieldThen(() -> guard(query.answer, () -> step(query, left, counted)));
+            else query.answer.accept(counted);
         } catch (IOException e) {
             logger.warn("messages cannot be counted why={} broker={}", e.getMessage(), context.name());
         }
     }
 
-    private long count(Question question, QueueKey queue) throws IOException {
+    private long count(Query query, QueueKey queue) throws IOException {
         var topic = catalog.get().topic(queue.topic());
-        if (topic == null || TopicRetention.ownMillis(topic) > question.logMillis) return 0;
-        return offsetAt(queue, question.to) - offsetAt(queue, question.from);
+        if (topic == null || TopicRetention.ownMillis(topic) > query.logMillis) return 0;
+        return offsetAt(queue, query.to) - offsetAt(queue, query.from);
     }
 
     /// The first offset that is served from the log and lies at or above `position`.

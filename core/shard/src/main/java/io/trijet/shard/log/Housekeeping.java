@@ -112,7 +112,7 @@ public final class Housekeeping {
 
     /// Why no message of so many bytes is stored now, for people; null if it is. What is written besides
     /// messages still finds room then.
-    public @Nullable String refusal(long bytes) {
+    public @Nullable String rejection(long bytes) {
         try {
             if (fullness != Retention.Fullness.FULL) {
                 if (sources.log.hasRoom(bytes + LEFT_BY_MESSAGES_BYTES)) return null;
@@ -123,16 +123,17 @@ public final class Housekeeping {
             throw new UncheckedIOException("disk space of " + config.self(), e);
         }
         context.meter().add(BrokerMetric.SENDS_REFUSED_DISK_FULL, 1);
-        return refusal();
+        return rejection();
     }
 
     /// Why no message at all is stored, as of the last look; empty if there is room.
     public Optional<String> noRoom() {
-        return hasRoom ? Optional.empty() : Optional.of(refusal());
+        return hasRoom ? Optional.empty() : Optional.of(rejection());
     }
 
-    private String refusal() {
-        return "the disk of node " + config.self() + " is " + Math.round(diskUsed * 100) + " % full, so nothing can be stored; free up space outside its data directory, or lower retention";
+    private String rejection() {
+        return "the disk of node " + config.self() + " is " + Math.round(diskUsed * 100)
+                + " % full, so nothing can be stored; free up space outside its data directory, or lower retention";
     }
 
     public void everySecond(Runnable chore) {

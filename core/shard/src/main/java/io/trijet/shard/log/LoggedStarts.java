@@ -36,7 +36,8 @@ final class LoggedStarts {
             boolean hasLength = in.remaining() >= FIXED_BYTES;
             long start = hasLength ? in.getLong() : 0;
             int length = hasLength ? Short.toUnsignedInt(in.getShort()) : Integer.MAX_VALUE;
-            if (length > in.remaining()) throw new IOException("a record of topic starts ends in the middle of a topic");
+            if (length > in.remaining())
+                throw new IOException("a record of topic starts ends in the middle of a topic");
             var name = new byte[length];
             in.get(name);
             starts.put(new String(name, StandardCharsets.UTF_8), start);

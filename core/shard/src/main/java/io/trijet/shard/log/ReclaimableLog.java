@@ -16,7 +16,11 @@ import java.util.function.Predicate;
 public final class ReclaimableLog {
     /// Parts of a shard that are asked. `isKeptLonger` judges a topic by its name.
     public record Sources(
-            Log log, ConsumeQueues queues, MessageKeeper keeper, MessageSizes sizes, Predicate<String> isKeptLonger) {}
+            Log log,
+            ConsumeQueues queues,
+            MessageKeeper keeper,
+            TopicMessageSizes sizes,
+            Predicate<String> isKeptLonger) {}
 
     private final ShardContext context;
     private final Sources sources;

@@ -21,10 +21,10 @@ final class TopicCount {
 
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
 
-    TopicCount(ConsumeQueues queues, String topic, long mostBytes) {
+    TopicCount(ConsumeQueues queues, String topic, long maxBytes) {
         this.queues = queues;
         this.topic = topic;
-        this.size = new TopicSize(mostBytes);
+        this.size = new TopicSize(maxBytes);
     }
 
     String topic() {
@@ -52,8 +52,8 @@ final class TopicCount {
     }
 
     /// Counts the next messages, at most so many. False if the round is over.
-    boolean goOn(int mostMessages) throws IOException {
-        for (int i = 0; i < mostMessages; i++) {
+    boolean goOn(int maxMessages) throws IOException {
+        for (int i = 0; i < maxMessages; i++) {
             var cursor = cursors.poll();
             if (cursor == null) return false;
             size.add(cursor.entry().record(), cursor.entry().size());

@@ -159,14 +159,14 @@ public final class TopicRetention {
         if (catalog.topicsVersion() == topicsVersion) return;
         topicsVersion = catalog.topicsVersion();
         retentions.clear();
-        var mostBytes = new HashMap<String, Long>();
+        var maxBytes = new HashMap<String, Long>();
         for (var topic : catalog.topics()) {
             long millis = ownMillis(topic);
             if (millis > 0) retentions.put(topic.name(), millis);
             Attributes.reservedBytes(attribute(topic, Attributes.RESERVE_SIZE))
-                    .ifPresent(most -> mostBytes.put(topic.name(), most));
+                    .ifPresent(max -> maxBytes.put(topic.name(), max));
         }
-        sizes.limit(mostBytes);
+        sizes.limit(maxBytes);
         strays.keySet().removeAll(retentions.keySet());
     }
 

@@ -4,9 +4,9 @@ package io.trijet.shard.log;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
 
-/// The size and start of a topic's newest messages, as many as fit into `mostBytes`.
+/// The size and start of a topic's newest messages, as many as fit into `maxBytes`.
 ///
-/// Messages are added in log order and removed in chunks, oldest first. A chunk is 1/256 of `mostBytes`, or one record,
+/// Messages are added in log order and removed in chunks, oldest first. A chunk is 1/256 of `maxBytes`, or one record,
 /// so this needs little memory for any topic. The newest record always stays. Pure.
 final class TopicSize {
     private static final int PIECES = 256;
@@ -21,31 +21,31 @@ final class TopicSize {
         }
     }
 
-    private final long mostBytes;
+    private final long maxBytes;
     private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
     private long bytes;
     private long lastRecord = -1;
     private boolean isCut;
 
-    TopicSize(long mostBytes) {
-        this.mostBytes = mostBytes;
+    TopicSize(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
-    long mostBytes() {
-        return mostBytes;
+    long maxBytes() {
+        return maxBytes;
     }
 
     /// Adds a message of the record at this position.
     void add(long record, int messageBytes) {
         var last = pieces.peekLast();
-        if (last == null || (record != lastRecord && last.bytes >= mostBytes / PIECES)) {
+        if (last == null || (record != lastRecord && last.bytes >= maxBytes / PIECES)) {
             last = new Piece(record);
             pieces.add(last);
         }
         lastRecord = record;
         last.bytes += messageBytes;
         bytes += messageBytes;
-        while (bytes > mostBytes && pieces.size() > 1) {
+        while (bytes > maxBytes && pieces.size() > 1) {
             bytes -= pieces.removeFirst().bytes;
             isCut = true;
         }

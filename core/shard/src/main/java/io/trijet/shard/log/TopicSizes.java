@@ -50,9 +50,9 @@ final class TopicSizes {
     }
 
     /// The topics that may only take so many bytes now. What was counted of one stays if that is the same.
-    void limit(Map<String, Long> mostBytes) {
-        counts.values().removeIf(known -> known.size().mostBytes() != mostBytes.getOrDefault(known.topic(), -1L));
-        mostBytes.forEach((topic, most) -> counts.computeIfAbsent(topic, _ -> new TopicCount(queues, topic, most)));
+    void limit(Map<String, Long> maxBytes) {
+        counts.values().removeIf(known -> known.size().maxBytes() != maxBytes.getOrDefault(known.topic(), -1L));
+        maxBytes.forEach((topic, max) -> counts.computeIfAbsent(topic, _ -> new TopicCount(queues, topic, max)));
     }
 
     boolean isEmpty() {

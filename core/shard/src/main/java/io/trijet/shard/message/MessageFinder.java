@@ -68,7 +68,7 @@ public final class MessageFinder {
         record Message(MemorySegment bytes) implements Found {}
 
         /// There is no message that is safe, or the request may not have it: the answer says which.
-        record Refused(Response answer) implements Found {}
+        record Rejected(Response answer) implements Found {}
     }
 
     /// Looks for the message that a request names, and gives it only to those who may have it. A message in a topic of
@@ -76,14 +76,14 @@ public final class MessageFinder {
     public Found find(Request.OfMessage request, ArrivedRequest by) {
         var archived = archived(request);
         if (archived.isPresent())
-            return new Found.Refused(
-                    Response.refuse(ResponseCode.SYSTEM_BUSY, archived.get().getMessage() + "; retry shortly"));
+            return new Found.Rejected(
+                    Response.reject(ResponseCode.SYSTEM_BUSY, archived.get().getMessage() + "; retry shortly"));
         var bytes = bytesOf(request.physicalOffset());
         if (bytes.isEmpty())
-            return new Found.Refused(Response.refuse(
+            return new Found.Rejected(Response.reject(
                     ResponseCode.SYSTEM_ERROR, "there is no message at physical offset " + request.physicalOffset()));
-        return access.refusal(request, by, realTopic(bytes.get()))
-                .<Found>map(Found.Refused::new)
+        return access.rejection(request, by, realTopic(bytes.get()))
+                .<Found>map(Found.Rejected::new)
                 .orElseGet(() -> new Found.Message(bytes.get()));
     }
 
@@ -165,8 +165,8 @@ public final class MessageFinder {
 
     /// Unchecked bytes: whatever they say must be confirmed.
     private Optional<Claim> claimAt(long position, long physicalOffset) {
-        int most = (int) Math.min(maxMessageBytes, replication.safeEnd() - position);
-        try (var view = log.peek(position, most)) {
+        int max = (int) Math.min(maxMessageBytes, replication.safeEnd() - position);
+        try (var view = log.peek(position, max)) {
             var bytes = view.bytes();
             MessageCodec.check(bytes, 0);
             if (MessageCodec.physicalOffset(bytes, 0) != physicalOffset) return Optional.empty();

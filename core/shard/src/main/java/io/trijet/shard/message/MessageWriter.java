@@ -4,7 +4,7 @@ package io.trijet.shard.message;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageId;
-import io.trijet.protocol.message.Placement;
+import io.trijet.protocol.message.MessagePlacement;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -72,7 +72,8 @@ public final class MessageWriter {
             long at = 0;
             for (int i = 0; i < physicalOffsets.length; i++) {
                 physicalOffsets[i] = shardBase + position + at;
-                var placement = new Placement(firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
+                var placement =
+                        new MessagePlacement(firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
                 at = MessageCodec.encode(target, at, drafts.get(i), placement);
             }
         }
@@ -127,18 +128,18 @@ public final class MessageWriter {
     }
 
     /// Why an append of this many bytes must be rejected now; null if there is capacity.
-    public SendCapacity.@Nullable Refusal refusal(int payloadBytes) {
-        return room.refusal(payloadBytes);
+    public SendCapacity.@Nullable Rejection rejection(int payloadBytes) {
+        return room.rejection(payloadBytes);
     }
 
     /// Appends messages of one queue atomically, as one record. The caller has checked `Appender.isOpen`, the size
-    /// and `refusal`. The listener is notified later, never before this returns.
+    /// and `rejection`. The listener is notified later, never before this returns.
     public Stored append(QueueKey queue, List<MessageDraft> drafts, int payloadBytes, AppendListener waiter) {
-        return appendTelling(queue, drafts, payloadBytes, _ -> waiter);
+        return appendReporting(queue, drafts, payloadBytes, _ -> waiter);
     }
 
     /// The same, for a listener that will report where the messages were stored.
-    public Stored appendTelling(
+    public Stored appendReporting(
             QueueKey queue, List<MessageDraft> drafts, int payloadBytes, Function<Stored, AppendListener> waiter) {
         assert payloadBytes == payloadBytes(drafts) : payloadBytes + " is not " + payloadBytes(drafts);
         long first = nextOffsets.next(queue);

@@ -10,20 +10,21 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks capacity for one more message: limits how many wait to become safe, and checks that the disk has space.
 ///
-/// Owned by the shard's lane. `diskRefusal` takes a number of bytes and returns why the disk cannot accept them; null
+/// Owned by the shard's lane. `diskRejection` takes a number of bytes and returns why the disk cannot accept them; null
 /// if it can.
-public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String> diskRefusal, Meter meter) {
+public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String> diskRejection, Meter meter) {
     /// Error for the sender, as a code of `ResponseCode` and words for people.
-    public record Refusal(int code, String remark) {}
+    public record Rejection(int code, String remark) {}
 
     /// Null if there is room for so many bytes.
     @Nullable
-    Refusal refusal(int bytes) {
+    Rejection rejection(int bytes) {
         if (!pending.hasRoom(bytes)) {
             meter.add(BrokerMetric.SENDS_BUSY, 1);
-            return new Refusal(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
+            return new Rejection(
+                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
         }
-        var why = diskRefusal.apply(bytes);
-        return why == null ? null : new Refusal(ResponseCode.SERVICE_NOT_AVAILABLE, why);
+        var why = diskRejection.apply(bytes);
+        return why == null ? null : new Rejection(ResponseCode.SERVICE_NOT_AVAILABLE, why);
     }
 }

@@ -32,6 +32,6 @@ final class CountedAnswer extends AnswerPath {
     }
 
     private void count(MemorySegment messages) {
-        counter.count(MessageSizes.count(messages), messages.byteSize());
+        counter.count(MessageCounts.count(messages), messages.byteSize());
     }
 }

@@ -10,38 +10,38 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OpenConnections {
     static final long SILENCE_NANOS = 60 * RateLimit.SECOND;
 
-    enum Heard {
+    enum Received {
         KNOWN,
         NEW,
         TOO_MANY
     }
 
-    private final ConcurrentHashMap<Address, Long> heardNanos = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Address, Long> lastContactNanos = new ConcurrentHashMap<>();
     private volatile long sweptNanos;
 
     OpenConnections(long nowNanos) {
         sweptNanos = nowNanos;
     }
 
-    /// A client says something over a connection, of which `most` may be open.
-    Heard heard(Address client, long most, long nowNanos) {
-        if (heardNanos.replace(client, nowNanos) != null) return Heard.KNOWN;
-        boolean isSweepDue = heardNanos.size() >= most && nowNanos - sweptNanos >= RateLimit.SECOND;
+    /// A client says something over a connection, of which `max` may be open.
+    Received heard(Address client, long max, long nowNanos) {
+        if (lastContactNanos.replace(client, nowNanos) != null) return Received.KNOWN;
+        boolean isSweepDue = lastContactNanos.size() >= max && nowNanos - sweptNanos >= RateLimit.SECOND;
         if (isSweepDue) {
             sweptNanos = nowNanos;
-            heardNanos.values().removeIf(heard -> isSilent(heard, nowNanos));
+            lastContactNanos.values().removeIf(heard -> isSilent(heard, nowNanos));
         }
-        if (heardNanos.size() >= most) return Heard.TOO_MANY;
-        heardNanos.put(client, nowNanos);
-        return Heard.NEW;
+        if (lastContactNanos.size() >= max) return Received.TOO_MANY;
+        lastContactNanos.put(client, nowNanos);
+        return Received.NEW;
     }
 
     void closed(Address client) {
-        heardNanos.remove(client);
+        lastContactNanos.remove(client);
     }
 
     boolean isIdle(long nowNanos) {
-        return heardNanos.values().stream().allMatch(heard -> isSilent(heard, nowNanos));
+        return lastContactNanos.values().stream().allMatch(heard -> isSilent(heard, nowNanos));
     }
 
     private static boolean isSilent(long heard, long nowNanos) {

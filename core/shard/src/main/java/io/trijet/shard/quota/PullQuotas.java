@@ -34,16 +34,16 @@ final class PullQuotas {
         /// It was made to wait, and is to be judged anew, on the lane.
         void judgeAgain();
 
-        void refuse(Payers.Excess excess);
+        void reject(QuotaEntities.Violation violation);
     }
 
-    private final HeldBack held;
-    private final Excesses excesses;
+    private final ThrottleQueue held;
+    private final QuotaViolations violations;
     private final Clock clock;
 
-    PullQuotas(HeldBack held, Excesses excesses, Clock clock) {
+    PullQuotas(ThrottleQueue held, QuotaViolations violations, Clock clock) {
         this.held = held;
-        this.excesses = excesses;
+        this.violations = violations;
         this.clock = clock;
     }
 
@@ -57,32 +57,32 @@ final class PullQuotas {
         return clock.nanos() + (pop.pollMillis() > 0 ? LONGEST_POP_NANOS : LONGEST_NANOS);
     }
 
-    void judge(Payers payers, ArrivedRequest request, long deadlineNanos, Outcome outcome) {
+    void judge(QuotaEntities entities, ArrivedRequest request, long deadlineNanos, Outcome outcome) {
         long now = clock.nanos();
-        var excess = payers.worst(RATES, now);
-        if (excess.isEmpty()) {
-            outcome.serve(counted(payers, request));
+        var violation = entities.worst(RATES, now);
+        if (violation.isEmpty()) {
+            outcome.serve(counted(entities, request));
             return;
         }
         // A version 5 consumer waits in its session, which knows its deadline and the other broker names.
         if (request.submission() != null) {
-            excesses.slowed(excess.get(), now);
-            request.answer(new Result.Throttled(excess.get().waitNanos()));
+            violations.slowed(violation.get(), now);
+            request.answer(new Result.Throttled(violation.get().waitNanos()));
             return;
         }
-        long until = now + excess.get().waitNanos();
+        long until = now + violation.get().waitNanos();
         boolean waits = deadlineNanos - until >= 0 && held.hold(until, BYTES, outcome::judgeAgain);
-        if (waits) excesses.slowed(excess.get(), now);
-        else outcome.refuse(excess.get());
+        if (waits) violations.slowed(violation.get(), now);
+        else outcome.reject(violation.get());
     }
 
     /// An answer without messages costs as much as one with one, so that a client that asks in a loop is slowed down
     /// too.
-    private ArrivedRequest counted(Payers payers, ArrivedRequest request) {
+    private ArrivedRequest counted(QuotaEntities entities, ArrivedRequest request) {
         CountedAnswer.Counter counter = (messages, bytes) -> {
             long now = clock.nanos();
-            payers.take(MESSAGES_OUT, Math.max(1, messages), now);
-            payers.take(BYTES_OUT, bytes, now);
+            entities.take(MESSAGES_OUT, Math.max(1, messages), now);
+            entities.take(BYTES_OUT, bytes, now);
         };
         var sender = request.submission();
         if (sender == null) return request.answeredOver(new CountedAnswer(request.connection(), counter));

@@ -9,8 +9,8 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
-import io.trijet.shard.quota.Payers.Excess;
-import io.trijet.shard.quota.Payers.Payer;
+import io.trijet.shard.quota.QuotaEntities.Entity;
+import io.trijet.shard.quota.QuotaEntities.Violation;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Principal;
 import io.trijet.shard.state.SettingsTable;
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
 /// that clients wait.
 public final class Quotas {
     /// Of about 700 bytes each.
-    static final int MOST_USAGES = 30_000;
+    static final int MAX_USAGES = 30_000;
     /// Instead of a shard, for what counts at the node as a whole.
     private static final int NODE = -1;
 
     private final Clock clock;
     private final Lane lane;
-    private final HeldBack held;
+    private final ThrottleQueue held;
     private final Usages usages;
     private final ClientNames clients;
-    private final Excesses excesses;
-    private final QuotaRefusals refusals;
+    private final QuotaViolations violations;
+    private final QuotaRejections rejections;
     private final SendQuotas sends;
     private final PullQuotas pulls;
     private volatile QuotaTable table = QuotaTable.EMPTY;
@@ -54,13 +54,13 @@ public final class Quotas {
     public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
         this.lane = lane;
         clock = environment.clock();
-        held = new HeldBack(lane, clock);
-        usages = new Usages(MOST_USAGES, clock.nanos());
+        held = new ThrottleQueue(lane, clock);
+        usages = new Usages(MAX_USAGES, clock.nanos());
         clients = new ClientNames(lane);
-        excesses = new Excesses(environment.meter(), clock.nanos());
-        refusals = new QuotaRefusals(shards, held, excesses, clock);
-        sends = new SendQuotas(held, excesses, clock);
-        pulls = new PullQuotas(held, excesses, clock);
+        violations = new QuotaViolations(environment.meter(), clock.nanos());
+        rejections = new QuotaRejections(shards, held, violations, clock);
+        sends = new SendQuotas(held, violations, clock);
+        pulls = new PullQuotas(held, violations, clock);
     }
 
     /// Goes by the replicated settings from now on. Before the node starts.
@@ -90,8 +90,8 @@ public final class Quotas {
     }
 
     /// Who was above a quota since this node was started.
-    public Excesses excesses() {
-        return excesses;
+    public QuotaViolations violations() {
+        return violations;
     }
 
     /// Whether there are no quotas, so that nobody need ask.
@@ -113,25 +113,25 @@ public final class Quotas {
     }
 
     private void send(Request.Send send, Asked asked, Consumer<ArrivedRequest> onward) {
-        var payers = payers(asked);
-        var refusal = tooManyConnections(payers, asked.request).or(() -> sends.take(payers, send));
-        if (refusal.isPresent()) refusals.refuse(asked.request, asked.shard, refusal.get());
-        else onward.accept(sends.slowed(payers, asked.request));
+        var entities = entities(asked);
+        var rejection = tooManyConnections(entities, asked.request).or(() -> sends.take(entities, send));
+        if (rejection.isPresent()) rejections.reject(asked.request, asked.shard, rejection.get());
+        else onward.accept(sends.slowed(entities, asked.request));
     }
 
     private void pull(
             Asked asked, long deadlineNanos, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
-        var payers = payers(asked);
-        var refusal = tooManyConnections(payers, asked.request);
-        if (refusal.isPresent()) {
-            refusals.refuse(asked.request, asked.shard, refusal.get());
+        var entities = entities(asked);
+        var rejection = tooManyConnections(entities, asked.request);
+        if (rejection.isPresent()) {
+            rejections.reject(asked.request, asked.shard, rejection.get());
             return;
         }
-        if (payers.isEmpty()) {
+        if (entities.isEmpty()) {
             onward.accept(asked.request);
             return;
         }
-        pulls.judge(payers, asked.request, deadlineNanos, new PullQuotas.Outcome() {
+        pulls.judge(entities, asked.request, deadlineNanos, new PullQuotas.Outcome() {
             @Override
             public void serve(ArrivedRequest counted) {
                 onward.accept(counted);
@@ -145,47 +145,47 @@ public final class Quotas {
             }
 
             @Override
-            public void refuse(Excess excess) {
-                refusals.refuse(asked.request, asked.shard, excess);
+            public void reject(Violation violation) {
+                rejections.reject(asked.request, asked.shard, violation);
             }
         });
     }
 
-    private Payers payers(Asked asked) {
+    private QuotaEntities entities(Asked asked) {
         var quotas = table;
-        var payers = new ArrayList<Payer>(4);
-        add(payers, quotas, Kind.USER, asked.request.user(), asked.shard);
-        add(payers, quotas, Kind.CLIENT, clientId(asked.request), asked.shard);
-        add(payers, quotas, Kind.TOPIC, asked.topic, asked.shard);
-        add(payers, quotas, Kind.GROUP, asked.group, asked.shard);
-        return new Payers(payers, asked.group);
+        var entities = new ArrayList<Entity>(4);
+        add(entities, quotas, Kind.USER, asked.request.user(), asked.shard);
+        add(entities, quotas, Kind.CLIENT, clientId(asked.request), asked.shard);
+        add(entities, quotas, Kind.TOPIC, asked.topic, asked.shard);
+        add(entities, quotas, Kind.GROUP, asked.group, asked.shard);
+        return new QuotaEntities(entities, asked.group);
     }
 
     private @Nullable String clientId(ArrivedRequest request) {
         return request.principal().map(Principal::clientId).orElseGet(() -> clients.at(request.remote()));
     }
 
-    private void add(List<Payer> payers, QuotaTable quotas, Kind kind, @Nullable String name, int shard) {
+    private void add(List<Entity> entities, QuotaTable quotas, Kind kind, @Nullable String name, int shard) {
         if (name == null) return;
         // Clients may call themselves anything: longer names have no quota of their own, and are not kept.
         var who = new SettingScope(kind, name.length() > SettingScope.MAX_NAME_CHARS ? SettingScope.ALL : name);
         var limits = quotas.of(who);
-        if (limits != null) payers.add(new Payer(who, limits, usages.of(who, shard, clock.nanos())));
+        if (limits != null) entities.add(new Entity(who, limits, usages.of(who, shard, clock.nanos())));
     }
 
-    private Optional<Excess> tooManyConnections(Payers payers, ArrivedRequest request) {
-        return payers.all().stream()
-                .filter(payer -> payer.limits().of(QuotaKind.CONNECTIONS) != QuotaKind.UNLIMITED)
-                .filter(payer -> !isConnected(payer, request))
-                .map(payer -> new Excess(payer, QuotaKind.CONNECTIONS, 0, payers.group()))
+    private Optional<Violation> tooManyConnections(QuotaEntities entities, ArrivedRequest request) {
+        return entities.all().stream()
+                .filter(entity -> entity.limits().of(QuotaKind.CONNECTIONS) != QuotaKind.UNLIMITED)
+                .filter(entity -> !isConnected(entity, request))
+                .map(entity -> new Violation(entity, QuotaKind.CONNECTIONS, 0, entities.group()))
                 .findFirst();
     }
 
-    private boolean isConnected(Payer payer, ArrivedRequest request) {
+    private boolean isConnected(Entity entity, ArrivedRequest request) {
         long now = clock.nanos();
-        var open = usages.of(payer.who(), NODE, now).connections();
+        var open = usages.of(entity.who(), NODE, now).connections();
         var address = request.remote();
-        return switch (open.heard(address, payer.limits().of(QuotaKind.CONNECTIONS), now)) {
+        return switch (open.heard(address, entity.limits().of(QuotaKind.CONNECTIONS), now)) {
             case KNOWN -> true;
             case TOO_MANY -> false;
             case NEW -> {

@@ -24,35 +24,35 @@ final class SendQuotas {
 
     private static final List<QuotaKind> RATES = List.of(MESSAGES_IN, BYTES_IN);
 
-    private final HeldBack held;
-    private final Excesses excesses;
+    private final ThrottleQueue held;
+    private final QuotaViolations violations;
     private final Clock clock;
 
-    SendQuotas(HeldBack held, Excesses excesses, Clock clock) {
+    SendQuotas(ThrottleQueue held, QuotaViolations violations, Clock clock) {
         this.held = held;
-        this.excesses = excesses;
+        this.violations = violations;
         this.clock = clock;
     }
 
     /// Returns why the request is rejected; otherwise charges it.
-    Optional<Payers.Excess> take(Payers payers, Request.Send send) {
+    Optional<QuotaEntities.Violation> take(QuotaEntities entities, Request.Send send) {
         long now = clock.nanos();
-        var excess = payers.worst(RATES, now);
-        if (excess.isPresent() && excess.get().waitNanos() > LONGEST_NANOS) return excess;
-        payers.take(MESSAGES_IN, send.isBatch() ? MessageSizes.count(send.body()) : 1, now);
-        payers.take(BYTES_IN, send.body().byteSize(), now);
+        var violation = entities.worst(RATES, now);
+        if (violation.isPresent() && violation.get().waitNanos() > LONGEST_NANOS) return violation;
+        entities.take(MESSAGES_IN, send.isBatch() ? MessageCounts.count(send.body()) : 1, now);
+        entities.take(BYTES_IN, send.body().byteSize(), now);
         return Optional.empty();
     }
 
     /// The request that was counted, with an answer that comes when it may.
-    ArrivedRequest slowed(Payers payers, ArrivedRequest request) {
+    ArrivedRequest slowed(QuotaEntities entities, ArrivedRequest request) {
         long now = clock.nanos();
-        var excess = payers.worst(RATES, now);
-        if (excess.isEmpty() || request.isOneWay()) return request;
-        excesses.slowed(excess.get(), now);
-        long until = now + Math.min(excess.get().waitNanos(), LONGEST_NANOS);
+        var violation = entities.worst(RATES, now);
+        if (violation.isEmpty() || request.isOneWay()) return request;
+        violations.slowed(violation.get(), now);
+        long until = now + Math.min(violation.get().waitNanos(), LONGEST_NANOS);
         var sender = request.submission();
-        if (sender == null) return request.answeredOver(new SlowedAnswer(request.connection(), held, until));
+        if (sender == null) return request.answeredOver(new ThrottledResponse(request.connection(), held, until));
         return request.with(sender.replying(result -> {
             if (!held.hold(until, RESULT_BYTES, () -> sender.reply().accept(result)))
                 sender.reply().accept(result);

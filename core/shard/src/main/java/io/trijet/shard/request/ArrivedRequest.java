@@ -83,11 +83,11 @@ public record ArrivedRequest(
 
     /// Whether another member forwarded it; that member may try the next leader if it is given back.
     public boolean isForwarded() {
-        return connection instanceof MemberConnection;
+        return connection instanceof RemoteClientConnection;
     }
 
     /// How long it may wait for messages. A forwarded one is answered before the other member gives it up.
-    public long mostHoldNanos(long limitNanos) {
+    public long maxHoldNanos(long limitNanos) {
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;
     }
 
@@ -169,14 +169,14 @@ public record ArrivedRequest(
     }
 
     /// `remark` is shown to users: say what is wrong and what to do.
-    public void refuse(int responseCode, String remark) {
-        answer(Response.refuse(responseCode, remark));
+    public void reject(int responseCode, String remark) {
+        answer(Response.reject(responseCode, remark));
     }
 
     /// Declares that the request was not and will not be executed here. The member that forwarded it may try
     /// another node; a client whose connection is closed does so itself.
     public void giveBack(String why) {
-        if (connection instanceof MemberConnection member) member.giveBack();
+        if (connection instanceof RemoteClientConnection member) member.giveBack();
         else connection.close(why);
     }
 }

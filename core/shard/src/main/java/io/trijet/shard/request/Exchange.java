@@ -49,7 +49,8 @@ public final class Exchange {
         if (isComplete || isFailed) return;
         isFailed = true;
         if (!answered) request.answer(RequestGuard.FAILED);
-        else if (!request.isOneWay()) connection().close("sending a response failed, and part of it may have been sent");
+        else if (!request.isOneWay())
+            connection().close("sending a response failed, and part of it may have been sent");
         answered = true;
     }
 
@@ -68,8 +69,8 @@ public final class Exchange {
     }
 
     /// `remark` is shown to users: say what is wrong and what to do.
-    public void refuse(int responseCode, String remark) {
-        answer(Response.refuse(responseCode, remark));
+    public void reject(int responseCode, String remark) {
+        answer(Response.reject(responseCode, remark));
     }
 
     /// The outcome is unknown: closes the connection, so that the client asks elsewhere.

@@ -51,19 +51,19 @@ public final class InternalConnection implements Connection {
         MemorySegment.copy(body, 0, whole, head.byteSize(), body.byteSize());
         whenDone.run();
         try {
-            hear(Optional.of(FrameCodec.decode(whole, limits)));
+            receive(Optional.of(FrameCodec.decode(whole, limits)));
         } catch (MalformedFrameException e) {
             LOG.warn("a response cannot be read and is treated as missing: {}", e.getMessage());
-            hear(Optional.empty());
+            receive(Optional.empty());
         }
     }
 
     @Override
     public void close(String why) {
-        hear(Optional.empty());
+        receive(Optional.empty());
     }
 
-    private void hear(Optional<Frame> answer) {
+    private void receive(Optional<Frame> answer) {
         if (heard.getAndSet(true)) return;
         closings.end();
         whenKnown.accept(answer);

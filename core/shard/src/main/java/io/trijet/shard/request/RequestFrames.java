@@ -32,7 +32,7 @@ public final class RequestFrames {
         if (command.isEmpty()) {
             meter.add(BrokerMetric.REQUESTS_UNKNOWN, 1);
             var why = "request code " + frame.code() + " is not supported here";
-            refuse(frame, connection, ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why);
+            reject(frame, connection, ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why);
             return Optional.empty();
         }
         try {
@@ -47,7 +47,7 @@ public final class RequestFrames {
                     null));
         } catch (InvalidRequestException e) {
             meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
-            refuse(frame, connection, e.code(), String.valueOf(e.getMessage()));
+            reject(frame, connection, e.code(), String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
@@ -56,8 +56,8 @@ public final class RequestFrames {
         return ArrivedRequest.submitted(content, submission, connection, clock.nanos());
     }
 
-    private static void refuse(Frame frame, Connection connection, int code, String why) {
-        if (!frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, Response.refuse(code, why)));
+    private static void reject(Frame frame, Connection connection, int code, String why) {
+        if (!frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, Response.reject(code, why)));
     }
 
     /// As its sender wrote it, or would have.

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 public final class RequestGuard {
     /// The answer to a request that failed.
     public static final Response FAILED =
-            Response.refuse(ResponseCode.SYSTEM_ERROR, "internal error; see the broker's log");
+            Response.reject(ResponseCode.SYSTEM_ERROR, "internal error; see the broker's log");
 
     private final Lane lane;
     private final LongSupplier appendCount;

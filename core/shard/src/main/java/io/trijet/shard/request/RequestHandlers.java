@@ -30,11 +30,11 @@ public final class RequestHandlers {
     }
 
     /// Says why a request is not handled, whichever node let it in. One guard.
-    public void guard(Function<ArrivedRequest, Optional<Response>> refusal) {
-        guard = refusal;
+    public void guard(Function<ArrivedRequest, Optional<Response>> rejection) {
+        guard = rejection;
     }
 
-    public Optional<Response> refusal(ArrivedRequest request) {
+    public Optional<Response> rejection(ArrivedRequest request) {
         return guard.apply(request);
     }
 
@@ -46,7 +46,7 @@ public final class RequestHandlers {
         var handler = of(request);
         if (handler != null) handler.handle(request, exchange);
         else
-            exchange.refuse(
+            exchange.reject(
                     ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
                     "request code " + exchange.request().command().code() + " is not supported here");
     }

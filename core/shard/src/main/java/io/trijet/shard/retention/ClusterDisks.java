@@ -59,9 +59,12 @@ public final class ClusterDisks {
     Optional<String> warning() {
         var limits = config.settings().retention();
         var disk = own();
-        if (disk.usedPermille() >= 10 * limits.refusePercent()) return Optional.empty();
+        if (disk.usedPermille() >= 10 * limits.rejectPercent()) return Optional.empty();
         if (!DiskPressureRule.isTight(limits, disk) || !DiskPressureRule.isFilledByOtherData(limits, disk))
             return Optional.empty();
-        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10 + " % of it is kept messages or other files," + " so the log is not deleted early; sends are rejected from " + limits.refusePercent() + " % on: free up space, or shorten the retention of topics");
+        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10
+                + " % of it is kept messages or other files,"
+                + " so the log is not deleted early; sends are rejected from " + limits.rejectPercent()
+                + " % on: free up space, or shorten the retention of topics");
     }
 }

@@ -56,7 +56,7 @@ public final class RetentionAgreement {
                 Duration.ofMillis(largest(ComparedSetting.RETENTION)),
                 largest(ComparedSetting.RETENTION_SIZE),
                 own.earlyPercent(),
-                own.refusePercent());
+                own.rejectPercent());
     }
 
     /// False if two nodes are known to have different archives, or only one of them has one.
@@ -81,13 +81,13 @@ public final class RetentionAgreement {
     List<String> differences() {
         var sentences = new ArrayList<String>();
         for (var setting : ComparedSetting.values()) {
-            var groups = nodesByValue(
+            var byValue = nodesByValue(
                     node -> Optional.ofNullable(node.values.get(setting)).map(setting::format));
-            if (groups.size() == 1) continue;
+            if (byValue.size() == 1) continue;
             var effect = setting.isLargestUsed()
                     ? "the largest value, " + setting.format(largestKnown(setting)) + ", applies to all"
                     : "each leader uses its own value";
-            sentences.add(difference(setting.key(), groups) + ": " + effect
+            sentences.add(difference(setting.key(), byValue) + ": " + effect
                     + "; correct the configuration files, or run 'trijet config set " + setting.key() + "=...'");
         }
         if (!hasOneArchive())
@@ -111,17 +111,17 @@ public final class RetentionAgreement {
     }
 
     private Map<String, List<String>> nodesByValue(Function<NodeValues, Optional<String>> value) {
-        var groups = new LinkedHashMap<String, List<String>>();
+        var byValue = new LinkedHashMap<String, List<String>>();
         nodes.forEach((node, values) -> value.apply(values)
                 .ifPresent(text ->
-                        groups.computeIfAbsent(text, _ -> new ArrayList<>()).add(node.name())));
-        return groups;
+                        byValue.computeIfAbsent(text, _ -> new ArrayList<>()).add(node.name())));
+        return byValue;
     }
 
-    private static String difference(String key, Map<String, List<String>> groups) {
+    private static String difference(String key, Map<String, List<String>> byValue) {
         return NODES_DIFFER + key + " "
-                + groups.entrySet().stream()
-                        .map(group -> group.getKey() + " on " + String.join(", ", group.getValue()))
+                + byValue.entrySet().stream()
+                        .map(same -> same.getKey() + " on " + String.join(", ", same.getValue()))
                         .collect(Collectors.joining("; ", "(", ")"));
     }
 }

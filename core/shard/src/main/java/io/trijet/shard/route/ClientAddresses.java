@@ -16,17 +16,17 @@ import java.util.concurrent.ConcurrentHashMap;
 /// (`AddressExchange`). Thread-safe.
 public final class ClientAddresses {
     private final NodeConfig config;
-    private final Map<NodeId, List<Address>> told = new ConcurrentHashMap<>();
+    private final Map<NodeId, List<Address>> reported = new ConcurrentHashMap<>();
     /// Connected members that have one address for all shards, or have not advertised their addresses yet.
     private final Set<NodeId> sharing = ConcurrentHashMap.newKeySet();
 
     public ClientAddresses(NodeConfig config) {
         this.config = config;
-        tell(config.self(), config.shardAddresses());
+        report(config.self(), config.shardAddresses());
     }
 
     public Address of(NodeId member, int shard) {
-        var addresses = told.get(member);
+        var addresses = reported.get(member);
         if (addresses == null) return config.member(member).broker();
         return addresses.get(shard < addresses.size() ? shard : 0);
     }
@@ -43,7 +43,7 @@ public final class ClientAddresses {
     }
 
     private boolean hasOneForEach(NodeId member) {
-        var addresses = told.get(member);
+        var addresses = reported.get(member);
         return addresses != null
                 && Set.copyOf(addresses).size() >= config.shards().size();
     }
@@ -54,9 +54,9 @@ public final class ClientAddresses {
 
     /// What a member says of itself: an address for each shard, or one for all; nothing where that is the one
     /// which is configured here. While the cluster gets another shard, it may have one more or less than this node.
-    public void tell(NodeId member, List<Address> addresses) {
-        if (addresses.isEmpty()) told.remove(member);
-        else told.put(member, List.copyOf(addresses));
+    public void report(NodeId member, List<Address> addresses) {
+        if (addresses.isEmpty()) reported.remove(member);
+        else reported.put(member, List.copyOf(addresses));
         boolean isOneForAll =
                 addresses.size() <= 1 && addresses.size() < config.shards().size();
         if (isOneForAll) sharing.add(member);

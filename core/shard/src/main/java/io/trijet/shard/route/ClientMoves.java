@@ -38,7 +38,7 @@ public final class ClientMoves {
     private static final String INNER_PRODUCER = "CLIENT_INNER_PRODUCER";
 
     private static final Response GO_AWAY =
-            Response.refuse(ResponseCode.GO_AWAY, "reconnect: another node can serve this client better");
+            Response.reject(ResponseCode.GO_AWAY, "reconnect: another node can serve this client better");
 
     /// `sinceNanos`: the time of its first heartbeat, or when it was last asked to reconnect.
     private record Known(long sinceNanos, boolean isProducer, boolean hasLeft) {}

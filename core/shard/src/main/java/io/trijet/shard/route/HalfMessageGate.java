@@ -25,7 +25,7 @@ final class HalfMessageGate {
                 && (send.sysFlag() & MessageSysFlag.TRANSACTION_MASK) == MessageSysFlag.TRANSACTION_PREPARED;
         if (!isHalf) return true;
         if (isClosed) {
-            request.refuse(
+            request.reject(
                     ResponseCode.SERVICE_NOT_AVAILABLE,
                     "the node is shutting down and accepts no new transactions; send the message to another broker");
             return false;

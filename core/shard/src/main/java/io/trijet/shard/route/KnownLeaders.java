@@ -42,7 +42,7 @@ public final class KnownLeaders {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return own.leader().filter(this::isHeard);
         boolean counts = clock.nanos() - own.sinceNanos() >= noticeNanos;
-        return counts ? told(shard, own) : Optional.empty();
+        return counts ? reported(shard, own) : Optional.empty();
     }
 
     /// The time at which a shard's leadership counts as settled: immediately if this node is in contact with its
@@ -51,8 +51,8 @@ public final class KnownLeaders {
     public OptionalLong settledNanos(int shard, long holdNanos) {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return OptionalLong.empty();
-        boolean isTold = told(shard, own).isPresent();
-        return OptionalLong.of(own.sinceNanos() + (isTold ? Math.min(noticeNanos, holdNanos) : holdNanos));
+        boolean isReported = reported(shard, own).isPresent();
+        return OptionalLong.of(own.sinceNanos() + (isReported ? Math.min(noticeNanos, holdNanos) : holdNanos));
     }
 
     /// What this node reports to the others: first-hand knowledge only.
@@ -78,8 +78,8 @@ public final class KnownLeaders {
     }
 
     /// Whether this node leads it knows better than anybody else.
-    private Optional<NodeId> told(int shard, ShardLeaders.Lead own) {
-        return told(own.term(), claims(shard)).filter(leader -> !leader.equals(self));
+    private Optional<NodeId> reported(int shard, ShardLeaders.Lead own) {
+        return reported(own.term(), claims(shard)).filter(leader -> !leader.equals(self));
     }
 
     private List<LeaderClaim> claims(int shard) {
@@ -92,7 +92,7 @@ public final class KnownLeaders {
     }
 
     /// The leader of the highest term that anybody claims; nobody if this node knows of a higher one.
-    static Optional<NodeId> told(long ownTerm, List<LeaderClaim> claims) {
+    static Optional<NodeId> reported(long ownTerm, List<LeaderClaim> claims) {
         long term = ownTerm;
         Optional<NodeId> leader = Optional.empty();
         for (var claim : claims) {

@@ -45,12 +45,12 @@ public final class OperatorRequests {
             MemorySegment body,
             Address remote,
             Consumer<Optional<Frame>> whenKnown) {
-        router.ask(number(shard), RequestRouter.question(code, fields, body), remote, lane, whenKnown);
+        router.ask(number(shard), RequestRouter.requestFrame(code, fields, body), remote, lane, whenKnown);
     }
 
     /// Asks a member, this one too, about its own replica of the shard. One that keeps none does not answer.
     public void askMember(NodeId member, String shard, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
-        var question = RequestRouter.question(code, fields, Response.NO_BODY);
+        var wanted = RequestRouter.requestFrame(code, fields, Response.NO_BODY);
         var own = config.own().broker();
         int number = number(shard);
         boolean isOwn = member.equals(config.self());
@@ -59,7 +59,7 @@ public final class OperatorRequests {
             lane.post(() -> whenKnown.accept(Optional.empty()));
             return;
         }
-        router.request(question, own, lane, whenKnown).ifPresent(request -> {
+        router.request(wanted, own, lane, whenKnown).ifPresent(request -> {
             if (isOwn) router.ask(number, request);
             else forwarder.ask(request, number, member);
         });
@@ -85,7 +85,8 @@ public final class OperatorRequests {
     private int number(String shard) {
         int number = config.shardNumber(shard);
         if (number < 0)
-            throw new IllegalArgumentException("broker name " + shard + " does not exist on this node, which has " + config.shards());
+            throw new IllegalArgumentException(
+                    "broker name " + shard + " does not exist on this node, which has " + config.shards());
         return number;
     }
 }

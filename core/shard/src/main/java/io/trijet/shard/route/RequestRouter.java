@@ -127,7 +127,7 @@ public final class RequestRouter {
             }
             case CATALOG, CATALOG_AND_BROKER -> askCatalog(request, address);
             case MEMBERS ->
-                request.refuse(
+                request.reject(
                         ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
                         "request code " + request.command().code() + " is for members only: use a node's HTTP API");
         }
@@ -184,19 +184,19 @@ public final class RequestRouter {
     /// response, or the fact that the outcome is unknown, on `asker` within the request budget.
     public void ask(
             int shard, int code, Fields fields, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        ask(shard, question(code, fields, Response.NO_BODY), onBehalfOf, asker, whenKnown);
+        ask(shard, requestFrame(code, fields, Response.NO_BODY), onBehalfOf, asker, whenKnown);
     }
 
     /// The same with any question.
-    public void ask(int shard, Frame question, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        request(question, onBehalfOf, asker, whenKnown).ifPresent(request -> ask(shard, request));
+    public void ask(int shard, Frame wanted, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+        request(wanted, onBehalfOf, asker, whenKnown).ifPresent(request -> ask(shard, request));
     }
 
     /// Builds a request from this node itself; empty if the request is malformed, which is also reported as its
     /// response.
     Optional<ArrivedRequest> request(
-            Frame question, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        return frames.read(question, catcher(onBehalfOf, asker, whenKnown));
+            Frame request, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+        return frames.read(request, catcher(onBehalfOf, asker, whenKnown));
     }
 
     private Connection catcher(Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
@@ -205,7 +205,7 @@ public final class RequestRouter {
     }
 
     /// A question of this node's own.
-    public static Frame question(int code, Fields fields, MemorySegment body) {
+    public static Frame requestFrame(int code, Fields fields, MemorySegment body) {
         return new Frame(HeaderEncoding.ROCKETMQ, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields, body);
     }
 

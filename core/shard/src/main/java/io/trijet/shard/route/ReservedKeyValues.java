@@ -25,7 +25,7 @@ final class ReservedKeyValues {
 
     private static Optional<Response> rejection(String namespace) {
         if (!namespace.startsWith(PREFIX)) return Optional.empty();
-        return Optional.of(Response.refuse(
+        return Optional.of(Response.reject(
                 ResponseCode.NO_PERMISSION,
                 "namespaces that begin with '" + PREFIX + "' are reserved for the nodes; choose another name"));
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record Delivery(
         long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId) {
     /// Messages that one delivery can cover.
-    public static final int MOST = Long.SIZE;
+    public static final int MAX = Long.SIZE;
 
     public Delivery {
         if (firstOffset < 0 || (pending & 1) == 0 || attempt < 0)
@@ -38,14 +38,14 @@ public record Delivery(
 
     public boolean contains(long queueOffset) {
         long index = queueOffset - firstOffset;
-        return index >= 0 && index < MOST && (pending >>> index & 1) != 0;
+        return index >= 0 && index < MAX && (pending >>> index & 1) != 0;
     }
 
     /// Without the messages of `others`, whose bit i stands for `from + i`; null if none is left.
     @Nullable
     Delivery without(long from, long others) {
         long shift = from - firstOffset;
-        if (shift <= -MOST || shift >= MOST) return this;
+        if (shift <= -MAX || shift >= MAX) return this;
         long left = pending & ~(shift >= 0 ? others << shift : others >>> -shift);
         if (left == 0) return null;
         int skipped = Long.numberOfTrailingZeros(left);

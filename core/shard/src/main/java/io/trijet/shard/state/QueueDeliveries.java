@@ -74,14 +74,14 @@ public final class QueueDeliveries {
         return null;
     }
 
-    /// Those whose time is over, the earliest first, at most `most`.
-    public List<Delivery> due(long nowMillis, int most) {
-        return first(byDue.headMap(new Due(nowMillis, Long.MAX_VALUE)), most);
+    /// Those whose time is over, the earliest first, at most `max`.
+    public List<Delivery> due(long nowMillis, int max) {
+        return first(byDue.headMap(new Due(nowMillis, Long.MAX_VALUE)), max);
     }
 
-    /// Those that become visible later than `millis`, the earliest first, at most `most`.
-    public List<Delivery> dueAfter(long millis, int most) {
-        return first(byDue.tailMap(new Due(millis, Long.MAX_VALUE)), most);
+    /// Those that become visible later than `millis`, the earliest first, at most `max`.
+    public List<Delivery> dueAfter(long millis, int max) {
+        return first(byDue.tailMap(new Due(millis, Long.MAX_VALUE)), max);
     }
 
     /// Those that become visible later than `afterMillis` and not later than `untilMillis`, the earliest first.
@@ -90,8 +90,8 @@ public final class QueueDeliveries {
                 .values();
     }
 
-    private static List<Delivery> first(PersistentMap<Due, Delivery> map, int most) {
-        return map.values().stream().limit(most).toList();
+    private static List<Delivery> first(PersistentMap<Due, Delivery> map, int max) {
+        return map.values().stream().limit(max).toList();
     }
 
     /// With this delivery, which takes its messages from all others.
@@ -118,7 +118,7 @@ public final class QueueDeliveries {
     /// Those that may have a message in `[from, end)`.
     private List<Delivery> near(long from, long end) {
         if (byOffset.isEmpty()) return List.of();
-        return List.copyOf(byOffset.subMap(from - Delivery.MOST + 1, end).values());
+        return List.copyOf(byOffset.subMap(from - Delivery.MAX + 1, end).values());
     }
 
     private QueueDeliveries put(Delivery delivery) {

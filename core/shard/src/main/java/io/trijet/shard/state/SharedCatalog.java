@@ -71,7 +71,7 @@ public final class SharedCatalog {
     private void judge() {
         if (current || shownEnd < requiredEnd) return;
         current = true;
-        tell();
+        report();
     }
 
     /// Registers a listener that is called on the first shard's lane when another catalog is published, or the
@@ -88,12 +88,12 @@ public final class SharedCatalog {
             isVoid = false;
             position = safePosition;
             shown = catalog;
-            tell();
+            report();
         }
         if (safePosition >= position) shownEnd = Math.max(shownEnd, safePosition);
         if (isWhole && !known) {
             known = true;
-            tell();
+            report();
         }
         judge();
     }
@@ -105,7 +105,7 @@ public final class SharedCatalog {
         shownEnd = Math.min(shownEnd, cutAt);
     }
 
-    private void tell() {
+    private void report() {
         listeners.forEach(Runnable::run);
     }
 }

@@ -71,8 +71,8 @@ public final class SnapshotWriter {
         once(() -> out.int64(catalog.topicsVersion())
                 .int64(catalog.groupsVersion())
                 .int32(changeCount(state)));
-        if (isLevelTold(state)) once(() -> change(new StateChange.LevelRaised(state.level())));
-        if (areNodesTold(state)) once(() -> change(state.nodesListed()));
+        if (isLevelReported(state)) once(() -> change(new StateChange.LevelRaised(state.level())));
+        if (areNodesNotified(state)) once(() -> change(state.nodesListed()));
         change(
                 StateChangeCodec.TOPICS_PUT,
                 catalog.topicCount(),
@@ -110,7 +110,7 @@ public final class SnapshotWriter {
         each(
                 state.starts().elements(),
                 start -> change(new StateChange.GroupStarted(start.name(), start.key(), start.value())));
-        if (areSettingsTold(state)) add(catalog.settings());
+        if (areSettingsReported(state)) add(catalog.settings());
         each(state.archived().values().iterator(), file -> change(new StateChange.FileArchived(file)));
         each(
                 state.releasedObjects().entrySet().iterator(),
@@ -127,23 +127,23 @@ public final class SnapshotWriter {
     }
 
     /// The first level goes without saying: members of version 0.1.0 read the checkpoint.
-    private static boolean isLevelTold(BrokerState state) {
+    private static boolean isLevelReported(BrokerState state) {
         return state.level() > FeatureLevel.FIRST;
     }
 
-    private static boolean areNodesTold(BrokerState state) {
+    private static boolean areNodesNotified(BrokerState state) {
         return !state.nodesListed().list().isAsFormed();
     }
 
-    private static boolean areSettingsTold(BrokerState state) {
+    private static boolean areSettingsReported(BrokerState state) {
         return state.catalog().settings().version() > 0;
     }
 
     private static int changeCount(BrokerState state) {
         var access = state.catalog().access();
-        return (isLevelTold(state) ? 1 : 0)
-                + (areNodesTold(state) ? 1 : 0)
-                + (areSettingsTold(state)
+        return (isLevelReported(state) ? 1 : 0)
+                + (areNodesNotified(state) ? 1 : 0)
+                + (areSettingsReported(state)
                         ? 1 + state.catalog().settings().scopes().size()
                         : 0)
                 + access.users().size()

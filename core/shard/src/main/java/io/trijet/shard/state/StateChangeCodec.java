@@ -191,7 +191,8 @@ public final class StateChangeCodec {
 
     private static int level(int level) {
         if (level > FeatureLevel.NEWEST)
-            throw new UnknownStateException("feature level " + level + ", this version supports up to " + FeatureLevel.NEWEST);
+            throw new UnknownStateException(
+                    "feature level " + level + ", this version supports up to " + FeatureLevel.NEWEST);
         return level;
     }
 

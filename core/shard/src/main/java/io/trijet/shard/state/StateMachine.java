@@ -82,7 +82,8 @@ public final class StateMachine {
     public Optional<String> fault(StateChange change) {
         int bytes = StateChangeCodec.encode(change).length;
         if (bytes <= maxChangeBytes) return Optional.empty();
-        return Optional.of("the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes + ": split the request");
+        return Optional.of("the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes
+                + ": split the request");
     }
 
     /// Why the group's offsets in these queues cannot be kept; empty if they are already, or there is room.
@@ -91,7 +92,8 @@ public final class StateMachine {
         long added =
                 queues.stream().filter(queue -> offset(group, queue).isEmpty()).count();
         if (added == 0 || state().offsetCount() + gatheredAnew + added <= maxOffsets) return Optional.empty();
-        return Optional.of("the maximum of " + maxOffsets + " consumer offsets is reached: max-consumer-offsets; delete unused groups");
+        return Optional.of("the maximum of " + maxOffsets
+                + " consumer offsets is reached: max-consumer-offsets; delete unused groups");
     }
 
     /// Appends the change, applies it, and reports the record's outcome to the listener. Returns false, with no

@@ -45,35 +45,36 @@ public final class StateProposals {
     /// The same for several, one behind the other: all or none are proposed.
     public void make(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         if (!waiting.hasRoom(0)) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
+            exchange.reject(
+                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
             return;
         }
         var fault =
                 changes.stream().map(machine::fault).flatMap(Optional::stream).findFirst();
         if (fault.isPresent()) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
             return;
         }
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
             if (outcome != AppendOutcome.UNKNOWN) events.made(changes, exchange.request());
-            tell(outcome, exchange, whenSafe);
+            report(outcome, exchange, whenSafe);
         }));
-        if (!proposed) exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
+        if (!proposed) exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
     }
 
-    private static void tell(AppendOutcome outcome, Exchange exchange, Response whenSafe) {
+    private static void report(AppendOutcome outcome, Exchange exchange, Response whenSafe) {
         switch (outcome) {
             case SAFE -> exchange.answer(whenSafe);
             case NO_REPLICA ->
-                exchange.refuse(
+                exchange.reject(
                         ResponseCode.SLAVE_NOT_AVAILABLE,
                         "changed on this node only: no slave is connected; the change is durable once a slave has it");
             case REPLICA_TIMEOUT ->
-                exchange.refuse(
+                exchange.reject(
                         ResponseCode.FLUSH_SLAVE_TIMEOUT, "changed on this node; no slave confirmed it in time");
             case FLUSH_TIMEOUT ->
-                exchange.refuse(
+                exchange.reject(
                         ResponseCode.FLUSH_DISK_TIMEOUT, "changed on this node; its disk did not confirm it in time");
             case UNKNOWN -> exchange.abandon("leadership was lost while a change was pending: its outcome is unknown");
         }

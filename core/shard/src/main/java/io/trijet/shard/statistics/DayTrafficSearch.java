@@ -12,7 +12,7 @@ import java.util.Map;
 /// Finds what had the most traffic over the last day, in steps that yield the lane. Owned by the shard's lane.
 public final class DayTrafficSearch {
     /// Of each kind, those with the most bytes.
-    static final int MOST = 1_000;
+    static final int MAX = 1_000;
     /// In one step.
     private static final int AT_ONCE = 200;
 
@@ -56,7 +56,7 @@ public final class DayTrafficSearch {
     private static List<Row> greatest(Map<String, Row> rows) {
         return rows.values().stream()
                 .sorted(Comparator.comparingLong(Row::bytes).reversed().thenComparing(Row::name))
-                .limit(MOST)
+                .limit(MAX)
                 .toList();
     }
 }

@@ -7,24 +7,24 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Rolling counts of recent traffic by key. Keys without traffic for a day are dropped and, above `most` keys,
+/// Rolling counts of recent traffic by key. Keys without traffic for a day are dropped and, above `max` keys,
 /// the least recently used ones. Owned by the shard's lane.
 final class RecentCounts<K> {
     /// Looked at in one go.
-    private static final int MOST_AT_ONCE = 1000;
+    private static final int MAX_AT_ONCE = 1000;
 
-    private final int most;
+    private final int max;
     /// The one that was used last comes last.
     private final LinkedHashMap<K, RollingCounts> byKey = new LinkedHashMap<>(16, 0.75f, true);
 
-    RecentCounts(int most) {
-        this.most = most;
+    RecentCounts(int max) {
+        this.max = max;
     }
 
     RollingCounts of(K key, int now) {
         var known = byKey.get(key);
         if (known != null) return known;
-        if (byKey.size() == most) byKey.pollFirstEntry();
+        if (byKey.size() == max) byKey.pollFirstEntry();
         var counts = new RollingCounts(now);
         byKey.put(key, counts);
         return counts;
@@ -44,7 +44,7 @@ final class RecentCounts<K> {
     }
 
     void forgetIdle(int now) {
-        for (int i = 0; i < MOST_AT_ONCE && isIdle(byKey.firstEntry(), now); i++) byKey.pollFirstEntry();
+        for (int i = 0; i < MAX_AT_ONCE && isIdle(byKey.firstEntry(), now); i++) byKey.pollFirstEntry();
     }
 
     void forget(Predicate<? super K> isGone) {

@@ -80,8 +80,8 @@ public final class RollingCounts {
         var closed = Arrays.copyOfRange(open, from, end);
         Arrays.fill(open, from, end, 0);
         if (end < open.length) for (int i = 0; i < COUNTS; i++) open[end + i] += closed[i];
-        int most = window.keptSamples();
-        samples[number] = samples[number].with(closed, most);
-        for (int i = 1; i < Math.min(ended, most + 1); i++) samples[number] = samples[number].with(NOTHING, most);
+        int max = window.keptSamples();
+        samples[number] = samples[number].with(closed, max);
+        for (int i = 1; i < Math.min(ended, max + 1); i++) samples[number] = samples[number].with(NOTHING, max);
     }
 }

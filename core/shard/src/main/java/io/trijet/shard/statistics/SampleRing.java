@@ -24,13 +24,13 @@ final class SampleRing {
         return count;
     }
 
-    /// These and one more; without the oldest if there would be more than `most`.
-    SampleRing with(long[] sample, int most) {
-        int from = count < most ? 0 : skip(sample.length);
+    /// These and one more; without the oldest if there would be more than `max`.
+    SampleRing with(long[] sample, int max) {
+        int from = count < max ? 0 : skip(sample.length);
         int kept = packed.length - from;
         var longer = Arrays.copyOfRange(packed, from, packed.length + sample.length * MAX_COUNT_BYTES);
         int end = write(sample, longer, kept);
-        return new SampleRing(Arrays.copyOf(longer, end), Math.min(count + 1, most));
+        return new SampleRing(Arrays.copyOf(longer, end), Math.min(count + 1, max));
     }
 
     private static int write(long[] sample, byte[] target, int begin) {

@@ -16,22 +16,22 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Counting is a look-up and a few additions.
 public final class TrafficStatistics {
     /// Topics that are counted, senders, and pairs of consumer group and topic: those with traffic last.
-    public static final int MOST_KEYS = 30_000;
+    public static final int MAX_KEYS = 30_000;
 
     /// Pairs of consumer group and queue.
-    public static final int MOST_QUEUES = 10_000;
+    public static final int MAX_QUEUES = 10_000;
 
     /// Combinations of topic, sender and host.
-    public static final int MOST_PRODUCERS = 5_000;
+    public static final int MAX_PRODUCERS = 5_000;
 
-    static final int MOST_LISTED = 200;
-    private static final int MOST_CHARS = 255;
+    static final int MAX_LISTED = 200;
+    private static final int MAX_CHARS = 255;
 
     /// `sender` is a user or, without users, a producer group. Clients may call themselves anything: of a long name the
     /// beginning counts.
     public record Producer(String topic, String sender, String host) {
         public Producer {
-            if (sender.length() > MOST_CHARS) sender = sender.substring(0, MOST_CHARS);
+            if (sender.length() > MAX_CHARS) sender = sender.substring(0, MAX_CHARS);
         }
     }
 
@@ -47,12 +47,12 @@ public final class TrafficStatistics {
     private final RollingCounts putByUsers = new RollingCounts(0);
     private final RollingCounts got = new RollingCounts(0);
     private final RollingCounts gotByUsers = new RollingCounts(0);
-    private final RecentCounts<String> topics = new RecentCounts<>(MOST_KEYS);
-    private final RecentCounts<String> senders = new RecentCounts<>(MOST_KEYS);
-    private final RecentCounts<Producer> producers = new RecentCounts<>(MOST_PRODUCERS);
-    private final RecentCounts<Consumption> consumptions = new RecentCounts<>(MOST_KEYS);
-    private final RecentCounts<Consumption> sentBack = new RecentCounts<>(MOST_KEYS);
-    private final RecentCounts<QueueConsumption> queueConsumptions = new RecentCounts<>(MOST_QUEUES);
+    private final RecentCounts<String> topics = new RecentCounts<>(MAX_KEYS);
+    private final RecentCounts<String> senders = new RecentCounts<>(MAX_KEYS);
+    private final RecentCounts<Producer> producers = new RecentCounts<>(MAX_PRODUCERS);
+    private final RecentCounts<Consumption> consumptions = new RecentCounts<>(MAX_KEYS);
+    private final RecentCounts<Consumption> sentBack = new RecentCounts<>(MAX_KEYS);
+    private final RecentCounts<QueueConsumption> queueConsumptions = new RecentCounts<>(MAX_QUEUES);
     /// As of the last second.
     private int beat;
 
@@ -85,11 +85,11 @@ public final class TrafficStatistics {
         producers.of(producer, beat).add(beat, messages, bytes, 0);
     }
 
-    /// Who has sent to the topic within the last day: the `MOST_LISTED` that did so last.
+    /// Who has sent to the topic within the last day: the `MAX_LISTED` that did so last.
     public TopicProducers producersOf(String topic) {
         return new TopicProducers(producers.all().reversed().stream()
                 .filter(each -> each.getKey().topic.equals(topic))
-                .limit(MOST_LISTED)
+                .limit(MAX_LISTED)
                 .map(each -> new TopicProducers.Producer(
                         each.getKey().sender,
                         each.getKey().host,

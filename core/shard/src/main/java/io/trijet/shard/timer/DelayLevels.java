@@ -27,8 +27,8 @@ public record DelayLevels(List<Duration> delays) {
             throw new IllegalArgumentException("expected 1 to " + MAX_LEVELS + " delay levels, was " + delays.size());
         for (var delay : delays)
             if (delay.isNegative() || delay.isZero() || delay.compareTo(DelayLimits.LONGEST) > 0)
-                throw new IllegalArgumentException(
-                        "a delay level must be above 0 and at most " + DelayLimits.LONGEST.toDays() + "d, was " + delay);
+                throw new IllegalArgumentException("a delay level must be above 0 and at most "
+                        + DelayLimits.LONGEST.toDays() + "d, was " + delay);
     }
 
     /// Reads `1s 5s 10m 2h 1d`: a number and its unit for each level.

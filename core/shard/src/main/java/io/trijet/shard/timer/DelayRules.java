@@ -20,7 +20,8 @@ public final class DelayRules {
         boolean isTooLong = delay instanceof Delay.Until(long due)
                 && due - nowMillis > limits.maxDelay().toMillis();
         if (!isTooLong) return Optional.empty();
-        return Optional.of("the delay is longer than max-delay = " + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise the limit");
+        return Optional.of("the delay is longer than max-delay = "
+                + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise the limit");
     }
 
     /// Empty for what is delivered at once.

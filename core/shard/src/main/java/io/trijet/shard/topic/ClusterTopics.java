@@ -67,7 +67,8 @@ public final class ClusterTopics {
     public BrokerTopics of(String broker) {
         var topics = byBroker().get(broker);
         if (topics == null)
-            throw new IllegalArgumentException("broker name " + broker + " does not exist; the broker names are " + byBroker.keySet());
+            throw new IllegalArgumentException(
+                    "broker name " + broker + " does not exist; the broker names are " + byBroker.keySet());
         return topics;
     }
 }

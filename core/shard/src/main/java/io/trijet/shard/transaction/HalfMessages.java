@@ -139,7 +139,8 @@ public final class HalfMessages {
     public static @Nullable String fault(Request.EndTransaction decision, StoredMessage half) {
         var group = half.properties().get(PropertyNames.PRODUCER_GROUP);
         if (!group.equals(Optional.of(decision.producerGroup())))
-            return "the half message belongs to producer group " + group.orElse("") + ", not " + decision.producerGroup();
+            return "the half message belongs to producer group " + group.orElse("") + ", not "
+                    + decision.producerGroup();
         if (half.queueOffset() != decision.halfQueueOffset())
             return "the half message has queue offset " + half.queueOffset() + ", not " + decision.halfQueueOffset();
         return null;

@@ -45,9 +45,9 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     /// The one that is being written; null between two.
     private @Nullable PendingSnapshot writing;
 
-    /// Limits for half messages without a decision: `most` of them at once. The index is saved after
+    /// Limits for half messages without a decision: `max` of them at once. The index is saved after
     /// `savedEveryBytes` of log. No half message waits longer than `longestImmunityMillis` for its first check.
-    public record Settings(TransactionLimits limits, int most, long savedEveryBytes, long longestImmunityMillis) {}
+    public record Settings(TransactionLimits limits, int max, long savedEveryBytes, long longestImmunityMillis) {}
 
     /// Returns the position of a record below which there is no half message.
     public interface FirstHalfMessage {
@@ -96,12 +96,13 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
 
     /// Whether one more half message is taken.
     public boolean hasRoom() {
-        return pending.size() < settings.get().most;
+        return pending.size() < settings.get().max;
     }
 
     /// Why a half message is not taken, for people.
-    public String refusal() {
-        return pending.size() + " transactions are undecided, max-pending-transactions is " + settings.get().most + ": check whether their producers respond to transaction checks";
+    public String rejection() {
+        return pending.size() + " transactions are undecided, max-pending-transactions is " + settings.get().max
+                + ": check whether their producers respond to transaction checks";
     }
 
     /// `listener` is called after each step that fed the index.

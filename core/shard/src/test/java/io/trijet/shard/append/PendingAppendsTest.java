@@ -9,7 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class PendingAppendsTest {
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final PendingAppends waiting = new PendingAppends(10_000, 1_000_000);
 
     @Test
@@ -20,10 +20,10 @@ class PendingAppendsTest {
 
         waiting.safe(250, _ -> {});
 
-        assertThat(told).containsExactly("100 SAFE", "200 SAFE");
+        assertThat(reported).containsExactly("100 SAFE", "200 SAFE");
         assertThat(waiting.count()).isOne();
         waiting.safe(300, _ -> {});
-        assertThat(told).hasSize(3);
+        assertThat(reported).hasSize(3);
         assertThat(waiting.bytes()).isZero();
     }
 
@@ -32,10 +32,10 @@ class PendingAppendsTest {
         add(100, 0);
 
         waiting.safe(99, _ -> {});
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
 
         waiting.safe(100, _ -> {});
-        assertThat(told).containsExactly("100 SAFE");
+        assertThat(reported).containsExactly("100 SAFE");
     }
 
     @Test
@@ -46,7 +46,7 @@ class PendingAppendsTest {
 
         waiting.expire(20, end -> end == 100 ? AppendOutcome.REPLICA_TIMEOUT : AppendOutcome.FLUSH_TIMEOUT);
 
-        assertThat(told).containsExactly("100 REPLICA_TIMEOUT", "200 FLUSH_TIMEOUT");
+        assertThat(reported).containsExactly("100 REPLICA_TIMEOUT", "200 FLUSH_TIMEOUT");
         assertThat(waiting.firstDeadlineNanos()).isEqualTo(30);
     }
 
@@ -92,11 +92,11 @@ class PendingAppendsTest {
         }
         waiting.safe(end, _ -> {});
 
-        assertThat(told).hasSize((int) end);
-        for (int i = 0; i < told.size(); i++) assertThat(told.get(i)).isEqualTo((i + 1) + " SAFE");
+        assertThat(reported).hasSize((int) end);
+        for (int i = 0; i < reported.size(); i++) assertThat(reported.get(i)).isEqualTo((i + 1) + " SAFE");
     }
 
     private void add(long end, long deadline) {
-        waiting.add(end, deadline, 10, outcome -> told.add(end + " " + outcome));
+        waiting.add(end, deadline, 10, outcome -> reported.add(end + " " + outcome));
     }
 }

@@ -19,7 +19,7 @@ final class LargePlacementTest {
     private static final int COPIES = 3;
     private static final int RACKS = 10;
     private static final int YEAR = 365;
-    private static final int MOST_NODES = 500;
+    private static final int MAX_NODES = 500;
 
     private final Random random = new Random(1);
     private final List<String> racks = new ArrayList<>();
@@ -43,19 +43,19 @@ final class LargePlacementTest {
     void every_change_leaves_copies_in_three_racks_and_evenly_spread_and_moves_few() {
         for (int i = 0; i < RACKS; i++) buy();
         placement = placement.fittedTo(nodes, racks);
-        int most = 0;
+        int max = 0;
         for (int day = 1; day <= 5 * YEAR; day++) {
             live(day);
-            most = Math.max(most, nodes.size());
+            max = Math.max(max, nodes.size());
         }
-        assertThat(most).isEqualTo(MOST_NODES);
+        assertThat(max).isEqualTo(MAX_NODES);
         assertThat(nodes.size() + away).isEqualTo(400);
         assertThat(changes).isGreaterThan(1_000);
         assertThat(made).as("copies made").isBetween(needed, needed + needed / 20);
     }
 
     private void live(int day) {
-        int wanted = day < 4 * YEAR ? Math.min(MOST_NODES, RACKS + day) : Math.max(400, MOST_NODES + 4 * YEAR - day);
+        int wanted = day < 4 * YEAR ? Math.min(MAX_NODES, RACKS + day) : Math.max(400, MAX_NODES + 4 * YEAR - day);
         while (!returns.isEmpty() && returns.peek().day <= day) {
             var back = returns.remove().nodes;
             away -= back.size();

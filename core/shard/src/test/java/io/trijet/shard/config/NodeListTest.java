@@ -58,7 +58,7 @@ final class NodeListTest {
     @Test
     void racks_and_added_shards_are_read_as_they_were_written() {
         var list = grown().withRacks(Map.of(N0, "eu-1a", N3, "eu-1b"))
-                .withCopies(3, 3)
+                .withReplicationFactor(3, 3)
                 .withShard("broker-d")
                 .foundedBy(new TreeMap<>(Map.of(0, "ab12", 3, "cd34")))
                 .withShard("x:/y");

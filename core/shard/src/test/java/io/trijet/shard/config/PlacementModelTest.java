@@ -63,9 +63,9 @@ final class PlacementModelTest {
                 .sum();
         int count = Integer.bitCount(nodes);
         int all = COPIES * (shards - 1);
-        int[] most = in(nodes).map(node -> -kept(before, node)).sorted().toArray();
+        int[] max = in(nodes).map(node -> -kept(before, node)).sorted().toArray();
         int lacking = 0;
-        for (int i = 0; i < count; i++) lacking += Math.max(0, all / count + (i < all % count ? 1 : 0) + most[i]);
+        for (int i = 0; i < count; i++) lacking += Math.max(0, all / count + (i < all % count ? 1 : 0) + max[i]);
         return Math.max(missing, lacking);
     }
 

@@ -38,23 +38,23 @@ final class PlacementTest {
         var random = new Random(1);
         for (int run = 0; run < 500; run++) {
             int shards = 1 + random.nextInt(9);
-            int copies = 3 + 2 * random.nextInt(2);
-            var placement = Placement.of(copies, shards);
+            int replicationFactor = 3 + 2 * random.nextInt(2);
+            var placement = Placement.of(replicationFactor, shards);
             int nodes = 0b111;
             for (int step = 0; step < 10; step++) {
                 placement = placement.fittedTo(MemberSet.ofBits(nodes), NOWHERE);
                 assertThat(placement.fits(MemberSet.ofBits(nodes), shards)).isTrue();
-                int least = Integer.MAX_VALUE;
-                int most = 0;
+                int min = Integer.MAX_VALUE;
+                int max = 0;
                 for (int node = 0; node < 9; node++) {
                     if ((nodes & 1 << node) == 0) {
                         assertThat(kept(placement, node)).isZero();
                         continue;
                     }
-                    least = Math.min(least, kept(placement, node));
-                    most = Math.max(most, kept(placement, node));
+                    min = Math.min(min, kept(placement, node));
+                    max = Math.max(max, kept(placement, node));
                 }
-                assertThat(most - least).isLessThan(2);
+                assertThat(max - min).isLessThan(2);
                 assertThat(placement.fittedTo(MemberSet.ofBits(nodes), NOWHERE))
                         .as("nothing moves by itself")
                         .isEqualTo(placement);

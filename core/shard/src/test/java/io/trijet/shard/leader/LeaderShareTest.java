@@ -45,7 +45,7 @@ class LeaderShareTest {
         for (int i = 0; i < leaders.length(); i++) {
             char leader = leaders.charAt(i);
             Optional<NodeId> known = leader == '-' ? Optional.empty() : Optional.of(new NodeId("n" + leader));
-            leads.tell(i, 1, known, leader == '1', 0);
+            leads.report(i, 1, known, leader == '1', 0);
         }
         var going = IntStream.range(0, leaders.length())
                 .filter(number -> new LeaderShare(config, leads, number).isTooMuch())
@@ -63,20 +63,20 @@ class LeaderShareTest {
         var leads = new ShardLeaders(0);
         for (int i = 0; i < 15; i++) {
             var preferred = config.initialMemberOf(i);
-            leads.tell(i, 1, Optional.of(preferred), preferred.equals(config.self()), 0);
+            leads.report(i, 1, Optional.of(preferred), preferred.equals(config.self()), 0);
         }
 
         assertThat(new LeaderShare(config, leads, 0).of(config.self())).isEqualTo(5);
         assertThat(IntStream.range(0, 15)).noneMatch(number -> new LeaderShare(config, leads, number).isTooMuch());
     }
 
-    private static NodeConfig config(int nodes, int groups) {
+    private static NodeConfig config(int nodes, int shardCount) {
         var members = new ArrayList<NodeConfig.Member>();
         for (int i = 0; i < nodes; i++) {
             members.add(new NodeConfig.Member(
                     new NodeId("n" + i), new Address("10.0.0." + i, 10911), new Address("10.0.0." + i, 9876)));
         }
-        var names = IntStream.range(0, groups).mapToObj(i -> "broker-" + i).toList();
+        var names = IntStream.range(0, shardCount).mapToObj(i -> "broker-" + i).toList();
         var settings = NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC);
         var self = members.get(Math.min(1, nodes - 1)).node();
         return new NodeConfig("trijet", "cluster-1", self, members, names, ReplicationMode.RAFT, settings);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class TopicSizeTest {
-    private static final long MOST = 1 << 20;
+    private static final long MAX = 1 << 20;
 
-    private final TopicSize size = new TopicSize(MOST);
+    private final TopicSize size = new TopicSize(MAX);
 
     @Test
     void a_topic_that_fits_begins_where_it_did() {
@@ -22,7 +22,7 @@ final class TopicSizeTest {
             size.add(i * 5000L, 1000);
             if (size.start().isEmpty()) continue;
             long stay = i + 1 - size.start().getAsLong() / 5000;
-            assertThat(stay * 1000).isBetween(MOST - MOST / 100, MOST);
+            assertThat(stay * 1000).isBetween(MAX - MAX / 100, MAX);
         }
         assertThat(size.start()).isPresent();
     }
@@ -30,7 +30,7 @@ final class TopicSizeTest {
     @Test
     void a_record_leaves_as_a_whole_and_the_youngest_stays() {
         for (int i = 0; i < 10; i++) {
-            for (int message = 0; message < 3; message++) size.add(i * 10_000_000L, (int) MOST);
+            for (int message = 0; message < 3; message++) size.add(i * 10_000_000L, (int) MAX);
             if (i > 0) assertThat(size.start()).hasValue(i * 10_000_000L);
         }
     }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.quota;
 
-import static io.trijet.shard.quota.OpenConnections.Heard.KNOWN;
-import static io.trijet.shard.quota.OpenConnections.Heard.NEW;
-import static io.trijet.shard.quota.OpenConnections.Heard.TOO_MANY;
+import static io.trijet.shard.quota.OpenConnections.Received.KNOWN;
+import static io.trijet.shard.quota.OpenConnections.Received.NEW;
+import static io.trijet.shard.quota.OpenConnections.Received.TOO_MANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Address;

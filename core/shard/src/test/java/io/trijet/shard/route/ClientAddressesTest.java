@@ -53,11 +53,11 @@ class ClientAddressesTest {
         addresses.connected(OTHER);
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());
 
-        addresses.tell(OTHER, OF_OTHER);
+        addresses.report(OTHER, OF_OTHER);
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getLast());
         assertThat(addresses.isEveryShardReached()).isTrue();
 
-        addresses.tell(OTHER, List.of());
+        addresses.report(OTHER, List.of());
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());
         assertThat(addresses.isEveryShardReached()).isFalse();
     }

@@ -26,7 +26,7 @@ final class QueueDeliveriesTest {
                     long pending = (random.nextBoolean() ? random.nextLong() : random.nextInt(8)) | 1;
                     var delivery = new Delivery(first, pending, step, step, random.nextInt(50), "");
                     deliveries = deliveries.with(delivery);
-                    for (int bit = 0; bit < Delivery.MOST; bit++)
+                    for (int bit = 0; bit < Delivery.MAX; bit++)
                         if ((pending >>> bit & 1) != 0) model.put(first + bit, new Popped(step, delivery.dueMillis()));
                 } else {
                     long done = random.nextInt(OFFSETS);
@@ -40,7 +40,7 @@ final class QueueDeliveriesTest {
 
     private static void compare(QueueDeliveries deliveries, Map<Long, Popped> model) {
         var found = new TreeMap<Long, Popped>();
-        for (long offset = 0; offset < OFFSETS + Delivery.MOST; offset++) {
+        for (long offset = 0; offset < OFFSETS + Delivery.MAX; offset++) {
             var of = deliveries.of(offset);
             if (of != null) found.put(offset, new Popped(of.attempt(), of.dueMillis()));
         }

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 
 class SharedCatalogTest {
     private final SharedCatalog catalog = new SharedCatalog();
-    private final List<Integer> told = new ArrayList<>();
+    private final List<Integer> reported = new ArrayList<>();
 
     SharedCatalogTest() {
-        catalog.listen(() -> told.add(catalog.shown().topicCount()));
+        catalog.listen(() -> reported.add(catalog.shown().topicCount()));
     }
 
     private static Catalog with(String... topics) {
@@ -31,14 +31,14 @@ class SharedCatalogTest {
         catalog.show(with("A", "B"), 160, true);
 
         assertThat(catalog.isKnown()).isTrue();
-        assertThat(told).containsExactly(1, 2, 2);
+        assertThat(reported).containsExactly(1, 2, 2);
     }
 
     @Test
     void it_is_told_that_there_is_no_topic() {
         catalog.show(Catalog.EMPTY, 100, true);
 
-        assertThat(told).containsExactly(0);
+        assertThat(reported).containsExactly(0);
     }
 
     @Test

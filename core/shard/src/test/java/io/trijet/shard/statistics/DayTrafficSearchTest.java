@@ -50,9 +50,9 @@ final class DayTrafficSearchTest {
 
     @Test
     void a_thousand_of_each_are_told() {
-        for (int i = 0; i <= DayTrafficSearch.MOST; i++) statistics.put("t" + i, 1, i + 1);
+        for (int i = 0; i <= DayTrafficSearch.MAX; i++) statistics.put("t" + i, 1, i + 1);
         assertThat(found().topics())
-                .hasSize(DayTrafficSearch.MOST)
+                .hasSize(DayTrafficSearch.MAX)
                 .startsWith(new Row("t1000", 1, 1001))
                 .doesNotContain(new Row("t0", 1, 1));
     }

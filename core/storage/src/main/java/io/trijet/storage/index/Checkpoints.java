@@ -3,7 +3,7 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
@@ -76,7 +76,7 @@ public final class Checkpoints {
             disk.delete(name);
         }
         deleteOld();
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     /// Empty if the checkpoint is incomplete or unreadable.
@@ -94,7 +94,7 @@ public final class Checkpoints {
     private void writeAgain(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
             file.write(0, content);
-            file.force();
+            file.fsync();
         }
     }
 
@@ -143,14 +143,14 @@ public final class Checkpoints {
         var file = create(number, position, state);
         saving = true;
         cutAt = Long.MAX_VALUE;
-        var named = Forced.then(() -> settle(number, position, whenDurable), failed);
-        var written = Forced.then(
+        var named = Fsynced.then(() -> settle(number, position, whenDurable), failed);
+        var written = Fsynced.then(
                 () -> {
                     file.close();
-                    disk.forceNames(context.lane(), named);
+                    disk.fsyncNames(context.lane(), named);
                 },
                 failed);
-        file.force(context.lane(), written);
+        file.fsync(context.lane(), written);
         return true;
     }
 
@@ -177,7 +177,7 @@ public final class Checkpoints {
         saving = false;
         if (position > cutAt) {
             disk.delete(RunFile.name(number));
-            disk.forceNames();
+            disk.fsyncNames();
             return;
         }
         durable.put(number, position);
@@ -190,7 +190,7 @@ public final class Checkpoints {
         cutAt = Math.min(cutAt, position);
         for (var each : durable.entrySet()) if (each.getValue() > position) disk.delete(RunFile.name(each.getKey()));
         durable.values().removeIf(each -> each > position);
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     /// Makes this the only checkpoint, for a replica that installs a snapshot. Blocks; durable on return.
@@ -198,13 +198,13 @@ public final class Checkpoints {
         cutAt = -1;
         long number = ++sequence;
         try (var file = create(number, position, state)) {
-            file.force();
+            file.fsync();
         }
-        disk.forceNames();
+        disk.fsyncNames();
         for (long each : durable.keySet()) disk.delete(RunFile.name(each));
         durable.clear();
         durable.put(number, position);
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     /// Deletes every checkpoint.

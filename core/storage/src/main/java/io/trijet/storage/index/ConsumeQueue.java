@@ -125,9 +125,9 @@ final class ConsumeQueue {
 
     /// Adds the extent of a run that was opened or just written, instead of the first pending entries.
     void addExtent(QueueExtent extent) {
-        boolean isNewBeginning = extent.firstOffset() != pendingFirst;
-        if (isNewBeginning) extents.clear();
-        if (isNewBeginning || (extents.isEmpty() && minOffset == pendingFirst)) minOffset = extent.firstOffset();
+        boolean isNewStart = extent.firstOffset() != pendingFirst;
+        if (isNewStart) extents.clear();
+        if (isNewStart || (extents.isEmpty() && minOffset == pendingFirst)) minOffset = extent.firstOffset();
         extents.add(extent);
         pendingFirst = extent.end();
         pending.dropFirst(Math.min(pending.count(), extent.count()));

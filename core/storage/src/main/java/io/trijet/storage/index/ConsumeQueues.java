@@ -368,7 +368,7 @@ public final class ConsumeQueues extends RunIndex {
         for (var queue : queues.values()) queue.truncatePending(cut);
         boolean changed = files.position() > cut;
         while (files.position() > cut) dropLast(cut);
-        if (changed) files.forceNames();
+        if (changed) files.fsyncNames();
         queues.values().removeIf(queue -> queue.maxOffset() == 0);
         var undeleted = forgotten.truncateAfter(cut);
         starts.truncateAfter(cut);

@@ -152,7 +152,7 @@ public final class KeyIndex extends RunIndex {
             files.dropLast();
             changed = true;
         }
-        if (changed) files.forceNames();
+        if (changed) files.fsyncNames();
         startPosition = Math.min(startPosition, position);
     }
 

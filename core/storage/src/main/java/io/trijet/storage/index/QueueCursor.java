@@ -10,7 +10,7 @@ import java.util.List;
 public final class QueueCursor implements Comparable<QueueCursor> {
     /// Entries that are read together: one at first, because there may be thousands of cursors to begin with, and
     /// then ever more.
-    private static final int MOST_AHEAD = 64;
+    private static final int MAX_AHEAD = 64;
 
     private final ConsumeQueues queues;
     private final QueueKey queue;
@@ -34,7 +34,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
         // What became too old meanwhile is left out.
         offset = Math.max(offset, queues.minOffset(queue));
         read = queues.get(queue, offset, ahead);
-        ahead = Math.min(MOST_AHEAD, 4 * ahead);
+        ahead = Math.min(MAX_AHEAD, 4 * ahead);
         boolean isDamaged = read.isEmpty() && offset < queues.maxOffset(queue);
         if (isDamaged) throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + offset);
     }

@@ -94,14 +94,14 @@ final class RunFile {
 
     /// Opens an existing file; empty if it is incomplete, unreadable, or has another size than its table says.
     ///
-    /// Unless it `isForced`, it is read in full, rewritten and fsynced: after a process crash the page cache may
+    /// Unless it `isFsynced`, it is read in full, rewritten and fsynced: after a process crash the page cache may
     /// show bytes that are not on disk, and after a failed fsync it treats them as clean.
-    static Optional<RunFile> open(Disk disk, int magic, Layout layout, String name, boolean isForced)
+    static Optional<RunFile> open(Disk disk, int magic, Layout layout, String name, boolean isFsynced)
             throws IOException {
         var file = disk.open(name);
         try {
             var found = read(file, magic, layout, name);
-            if (found.isPresent() && (isForced || found.get().writeAgain())) return found;
+            if (found.isPresent() && (isFsynced || found.get().writeAgain())) return found;
         } catch (IOException _) {
             // Unreadable counts as damaged: it is rebuilt from the log.
         }
@@ -136,7 +136,7 @@ final class RunFile {
             if (at >= dataStart) crc.update(piece.asByteBuffer());
             at += piece.byteSize();
         }
-        file.force();
+        file.fsync();
         var stored = MemorySegment.ofArray(new byte[4]);
         file.read(DATA_CRC, stored);
         return (int) crc.getValue() == stored.get(INT, 0);
@@ -159,7 +159,8 @@ final class RunFile {
     /// Fills `target` with the data from `offset` on.
     void read(long offset, MemorySegment target) throws IOException {
         if (offset < 0 || offset + target.byteSize() > dataBytes)
-            throw new IOException("index file " + name() + " has " + dataBytes + " bytes of data, but the read requested " + offset + " + " + target.byteSize());
+            throw new IOException("index file " + name() + " has " + dataBytes
+                    + " bytes of data, but the read requested " + offset + " + " + target.byteSize());
         file.read(HEADER_BYTES + tableBytes + offset, target);
     }
 

@@ -2,7 +2,7 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.Disk;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class RunFiles implements AutoCloseable {
 
     /// Maximum number of files that wait for their fsync, and thus of files that must be rewritten after a process
     /// crash.
-    static final int MAX_UNFORCED = 4;
+    static final int MAX_UNSYNCED = 4;
 
     private static final String DRAFT = "merging";
     private static final String NEXT = "writing";
@@ -66,9 +66,9 @@ final class RunFiles implements AutoCloseable {
         disk.delete(NEXT);
         var names = disk.names();
         for (int i = 0; i < names.size(); i++) {
-            boolean isForced = i < names.size() - MAX_UNFORCED;
+            boolean isFsynced = i < names.size() - MAX_UNSYNCED;
             var run = dropped.isEmpty()
-                    ? RunFile.open(disk, magic, layout, names.get(i), isForced)
+                    ? RunFile.open(disk, magic, layout, names.get(i), isFsynced)
                     : Optional.<RunFile>empty();
             if (run.isPresent() && isCovered(run.get())) {
                 replaced.add(names.get(i));
@@ -82,7 +82,7 @@ final class RunFiles implements AutoCloseable {
             }
         }
         for (int i = dropped.size() - 1; i >= 0; i--) deleteLast(dropped.get(i), runs.isEmpty() && i == 0);
-        if (!names.isEmpty()) disk.forceNames();
+        if (!names.isEmpty()) disk.fsyncNames();
         deleteReplaced(List.copyOf(replaced));
         if (dropped.isEmpty()) return;
         context.meter().add(StorageMetric.INDEX_RUNS_DROPPED, dropped.size());
@@ -105,7 +105,7 @@ final class RunFiles implements AutoCloseable {
     }
 
     private void deleteLast(String name, boolean isOldest) throws IOException {
-        if (isOldest) disk.forceNames();
+        if (isOldest) disk.fsyncNames();
         disk.delete(name);
     }
 
@@ -146,20 +146,20 @@ final class RunFiles implements AutoCloseable {
     /// Writes the rest of the run and adds it. Waits for the fsync of an older file only if that takes as long as
     /// accumulating a whole run.
     RunFile add(RunDraft draft) throws IOException {
-        if (runs.size() == 1) forceNow(runs.getFirst());
-        if (runs.size() >= MAX_UNFORCED) forceNow(runs.get(runs.size() - MAX_UNFORCED));
+        if (runs.size() == 1) fsyncNow(runs.getFirst());
+        if (runs.size() >= MAX_UNSYNCED) fsyncNow(runs.get(runs.size() - MAX_UNSYNCED));
         var run = draft.end();
         disk.rename(NEXT, run.name());
         nextSequence++;
         runs.add(run);
         var named = settling(run, run::durable);
-        run.file().force(context.lane(), settling(run, () -> disk.forceNames(context.lane(), named)));
+        run.file().fsync(context.lane(), settling(run, () -> disk.fsyncNames(context.lane(), named)));
         return run;
     }
 
     /// Wraps an fsync whose result no longer matters once the run is deleted.
-    private Forced settling(RunFile run, Forced.Next next) {
-        return Forced.then(
+    private Fsynced settling(RunFile run, Fsynced.Next next) {
+        return Fsynced.then(
                 () -> {
                     if (isHere(run)) next.run();
                 },
@@ -172,10 +172,10 @@ final class RunFiles implements AutoCloseable {
         return !closed && runs.contains(run);
     }
 
-    private void forceNow(RunFile run) throws IOException {
+    private void fsyncNow(RunFile run) throws IOException {
         if (run.isDurable()) return;
-        run.file().force();
-        disk.forceNames();
+        run.file().fsync();
+        disk.fsyncNames();
         run.durable();
     }
 
@@ -201,9 +201,9 @@ final class RunFiles implements AutoCloseable {
     /// Deletes replaced files once the name of the merged file is durable.
     void settleReplaced() {
         var names = List.copyOf(replaced);
-        disk.forceNames(
+        disk.fsyncNames(
                 context.lane(),
-                Forced.then(
+                Fsynced.then(
                         () -> {
                             if (!closed) deleteReplaced(names);
                         },
@@ -217,9 +217,9 @@ final class RunFiles implements AutoCloseable {
     /// Called before files are deleted at either end: no remainder of a replaced file may pass for the oldest.
     private void settleNow() throws IOException {
         if (replaced.isEmpty()) return;
-        disk.forceNames();
+        disk.fsyncNames();
         deleteReplaced(List.copyOf(replaced));
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     boolean wouldDeleteBelow(long position) {
@@ -235,7 +235,7 @@ final class RunFiles implements AutoCloseable {
             delete(runs.removeFirst());
             changed = true;
         }
-        if (changed) disk.forceNames();
+        if (changed) disk.fsyncNames();
     }
 
     /// Makes the next start drop this run and every younger one.
@@ -243,7 +243,7 @@ final class RunFiles implements AutoCloseable {
         run.emptyOnDisk(disk, magic, emptyTable);
     }
 
-    /// Deletes the youngest file. A crash before the next `forceNames` may bring it back.
+    /// Deletes the youngest file. A crash before the next `fsyncNames` may bring it back.
     void dropLast() throws IOException {
         settleNow();
         var run = runs.removeLast();
@@ -256,21 +256,21 @@ final class RunFiles implements AutoCloseable {
         settleNow();
         var old = List.of(runs.getLast());
         var run = draft(old, to, content).end();
-        run.file().force();
+        run.file().fsync();
         replace(old, run);
-        disk.forceNames();
+        disk.fsyncNames();
         return run;
     }
 
-    void forceNames() throws IOException {
-        disk.forceNames();
+    void fsyncNames() throws IOException {
+        disk.fsyncNames();
     }
 
     /// Deletes everything and restarts at `position` with one file, durable on return.
     void resetTo(long position, RunFile.Content content) throws IOException {
         while (!runs.isEmpty()) dropLast();
-        disk.forceNames();
-        forceNow(add(begin(position, position, content)));
+        disk.fsyncNames();
+        fsyncNow(add(begin(position, position, content)));
     }
 
     private void delete(RunFile run) throws IOException {

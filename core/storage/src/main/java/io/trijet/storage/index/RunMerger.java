@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -82,7 +82,7 @@ final class RunMerger {
     private List<RunFile> settled() {
         var found = new ArrayList<RunFile>();
         var all = files.runs();
-        for (var run : all.subList(0, Math.max(0, all.size() - RunFiles.MAX_UNFORCED))) {
+        for (var run : all.subList(0, Math.max(0, all.size() - RunFiles.MAX_UNSYNCED))) {
             if (!run.isDurable()) break;
             if (damaged.contains(run)) found.clear();
             else found.add(run);
@@ -105,7 +105,7 @@ final class RunMerger {
 
     private void finish(RunFile run) {
         long of = attempt;
-        run.file().force(context.lane(), Forced.then(() -> settle(run, of), why -> {
+        run.file().fsync(context.lane(), Fsynced.then(() -> settle(run, of), why -> {
             if (of == attempt) failed.accept(why);
         }));
     }

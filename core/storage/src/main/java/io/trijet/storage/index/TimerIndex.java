@@ -177,11 +177,11 @@ public final class TimerIndex extends RunIndex {
     }
 
     /// Looks for the first timer in files that waits. False if there is more to look at.
-    private boolean look(int mostEntries) throws IOException {
+    private boolean look(int maxEntries) throws IOException {
         if (first != null) return true;
         try {
             if (merge == null) merge = new TimerMerge(runs, passed);
-            for (int looked = 0; looked < mostEntries; looked++) {
+            for (int looked = 0; looked < maxEntries; looked++) {
                 if (!merge.next()) {
                     first = TimerKey.LAST;
                     return true;
@@ -207,11 +207,11 @@ public final class TimerIndex extends RunIndex {
                 && !taken.contains(at.key());
     }
 
-    /// Takes timers that are due, in their order, at most `mostCount`. There may be more even if it gives less:
+    /// Takes timers that are due, in their order, at most `maxCount`. There may be more even if it gives less:
     /// see `nextDueMillis`.
-    public List<TimerKey> take(long nowMillis, int mostCount) throws IOException {
+    public List<TimerKey> take(long nowMillis, int maxCount) throws IOException {
         var due = new ArrayList<TimerKey>();
-        while (due.size() < mostCount && look(STEP_ENTRIES)) {
+        while (due.size() < maxCount && look(STEP_ENTRIES)) {
             var next = next();
             if (next == null || next.dueMillis() > nowMillis) break;
             if (next.equals(first)) first = null;
@@ -317,7 +317,7 @@ public final class TimerIndex extends RunIndex {
             runs.removeLast();
             files.dropLast();
         }
-        if (changed) files.forceNames();
+        if (changed) files.fsyncNames();
         restore();
     }
 

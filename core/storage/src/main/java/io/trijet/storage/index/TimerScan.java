@@ -27,15 +27,15 @@ public final class TimerScan {
         return isOver;
     }
 
-    /// Looks at the next `mostEntries`, and gives those that are pending and not taken. The first step also looks at
+    /// Looks at the next `maxEntries`, and gives those that are pending and not taken. The first step also looks at
     /// all that is in memory.
-    public List<TimerKey> next(int mostEntries) throws IOException {
+    public List<TimerKey> next(int maxEntries) throws IOException {
         var found = new ArrayList<TimerKey>();
         if (!hasLookedAtYoung) found.addAll(index.youngBelow(limit));
         hasLookedAtYoung = true;
         try {
             var reader = reader();
-            for (int looked = 0; looked < mostEntries; looked++) {
+            for (int looked = 0; looked < maxEntries; looked++) {
                 if (!reader.next()) {
                     isOver = true;
                     break;

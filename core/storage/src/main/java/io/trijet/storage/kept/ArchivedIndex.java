@@ -2,7 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
@@ -129,9 +129,9 @@ final class ArchivedIndex {
             return;
         }
         file = null;
-        target.force(
+        target.fsync(
                 context.lane(),
-                Forced.then(
+                Fsynced.then(
                         () -> {
                             target.close();
                             if (!isOver) name(kept.nextName());
@@ -141,7 +141,7 @@ final class ArchivedIndex {
 
     private void name(String name) throws IOException {
         kept.disk().rename(NAME, name);
-        kept.disk().forceNames(context.lane(), Forced.then(() -> named(name), this::diskFailed));
+        kept.disk().fsyncNames(context.lane(), Fsynced.then(() -> named(name), this::diskFailed));
     }
 
     /// Whatever happened meanwhile, the file is there now.

@@ -42,7 +42,7 @@ public final class KeptArchive implements ArchivedRecords {
     private final CommitLog log;
     private final KeptMessages kept;
     private final Listener listener;
-    private final Optional<ArchiveBlocks> blocks;
+    private final Optional<ArchiveBlockCache> blocks;
     /// By `to`.
     private SortedMap<Long, ArchivedFile> files = Collections.emptySortedMap();
     /// By their objects: those of which somebody wanted to read what is not here yet.
@@ -88,7 +88,7 @@ public final class KeptArchive implements ArchivedRecords {
         this.kept = kept;
         this.listener = listener;
         restUntilNanos = context.clock().nanos();
-        blocks = archive.map(storage -> new ArchiveBlocks(context, storage, log, kept, this::told));
+        blocks = archive.map(storage -> new ArchiveBlockCache(context, storage, log, kept, this::reported));
         kept.continueInto(this, archive.isPresent());
     }
 
@@ -97,7 +97,7 @@ public final class KeptArchive implements ArchivedRecords {
         files = all;
         if (isKnown) return;
         isKnown = true;
-        for (var file : List.copyOf(kept.files())) if (file.isArchived()) tell(file);
+        for (var file : List.copyOf(kept.files())) if (file.isArchived()) report(file);
     }
 
     /// The archive is not known to have what is served of these files: other replicas do. Possible where a node was
@@ -108,7 +108,7 @@ public final class KeptArchive implements ArchivedRecords {
                 kept.damage().found(file, "no known archive object holds its records");
     }
 
-    private void tell(KeptFile file) {
+    private void report(KeptFile file) {
         file.extents().forEach(extent -> listener.readable(extent.queue()));
     }
 
@@ -145,20 +145,20 @@ public final class KeptArchive implements ArchivedRecords {
         } catch (CorruptRecordException e) {
             throw e;
         } catch (IOException e) {
-            blocks.get().refuse(object, "cannot read it from the disk cache: " + e.getMessage());
+            blocks.get().reject(object, "cannot read it from the disk cache: " + e.getMessage());
         }
-        var refusal = blocks.get().refusal(object);
-        if (refusal.isEmpty()) awaited.put(object, file);
+        var rejection = blocks.get().rejection(object);
+        if (rejection.isEmpty()) awaited.put(object, file);
         throw new ArchivedRecordException(
                 place.record(),
                 "it is archived in " + object
-                        + refusal.map(why -> ", which cannot be read: " + why).orElse(""),
-                refusal.isEmpty());
+                        + rejection.map(why -> ", which cannot be read: " + why).orElse(""),
+                rejection.isEmpty());
     }
 
-    private static ArchiveBlocks.Wanted wanted(KeptFile file, String object, Place place) {
+    private static ArchiveBlockCache.Wanted wanted(KeptFile file, String object, Place place) {
         long end = KeptShape.BYTES + file.dataBytes();
-        return new ArchiveBlocks.Wanted(object, KeptShape.BYTES + place.offset(), place.bytes(), end);
+        return new ArchiveBlockCache.Wanted(object, KeptShape.BYTES + place.offset(), place.bytes(), end);
     }
 
     private MemorySegment checked(MemorySegment bytes, String object, Place place) throws CorruptRecordException {
@@ -173,9 +173,9 @@ public final class KeptArchive implements ArchivedRecords {
     }
 
     /// A reader that lacks another block retries the read, and waits again.
-    private void told(String object) {
+    private void reported(String object) {
         var file = awaited.remove(object);
-        if (file != null) tell(file);
+        if (file != null) report(file);
     }
 
     /// True if the record that has the byte at `position` is not here.
@@ -195,14 +195,14 @@ public final class KeptArchive implements ArchivedRecords {
 
     // ---- archiving
 
-    /// The oldest file that is here whole, if the whole ones take more than `mostBytes`. The last one is still being
+    /// The oldest file that is here whole, if the whole ones take more than `maxBytes`. The last one is still being
     /// continued, and what the archive has up to `archivedEnd` is about to leave.
-    public Optional<Upload> next(long mostBytes, long archivedEnd) throws IOException {
+    public Optional<Upload> next(long maxBytes, long archivedEnd) throws IOException {
         var whole = kept.files().stream()
                 .filter(file -> !file.isArchived() && file.dataBytes() > 0)
                 .toList();
         long bytes = whole.stream().mapToLong(KeptFile::bytes).sum();
-        if (whole.isEmpty() || bytes <= mostBytes) return Optional.empty();
+        if (whole.isEmpty() || bytes <= maxBytes) return Optional.empty();
         var oldest = whole.getFirst();
         // Below the log's start nothing is kept any more that is not kept yet.
         boolean isReady = oldest != kept.files().getLast()
@@ -281,7 +281,10 @@ public final class KeptArchive implements ArchivedRecords {
         public void failed(String why) {
             rest();
             context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
-            LOG.warn("kept messages remain on the local disk for now: cannot read archive object {} why={}", archived.object(), why);
+            LOG.warn(
+                    "kept messages remain on the local disk for now: cannot read archive object {} why={}",
+                    archived.object(),
+                    why);
         }
 
         @Override
@@ -307,6 +310,6 @@ public final class KeptArchive implements ArchivedRecords {
 
     public void close() {
         forget();
-        blocks.ifPresent(ArchiveBlocks::close);
+        blocks.ifPresent(ArchiveBlockCache::close);
     }
 }

@@ -31,7 +31,7 @@ public final class KeptBackup {
 
     /// A running cluster, as far as it has kept files.
     public interface Source {
-        KeptAnswer ask(KeptAsk ask) throws IOException;
+        KeptFetchResponse ask(KeptFetchRequest ask) throws IOException;
     }
 
     /// A kept file of a backup is not as it was written.
@@ -113,21 +113,24 @@ public final class KeptBackup {
         var point = resumePoint();
         int attempts = 0;
         while (point.end() < until) {
-            switch (source.ask(new KeptAsk(point, until, NO_FILE, 0))) {
-                case KeptAnswer.Whole _ -> {
+            switch (source.ask(new KeptFetchRequest(point, until, NO_FILE, 0))) {
+                case KeptFetchResponse.Whole _ -> {
                     return;
                 }
                 // The cluster no longer has the last message that is here: what it has replaces all.
-                case KeptAnswer.Unknown _ -> {
+                case KeptFetchResponse.Unknown _ -> {
                     clear();
                     point = KeptPoint.NOTHING;
                 }
-                case KeptAnswer.Piece first -> {
-                    if (isLast(first) || take(source, new KeptAsk(point, until, first.file(), 0), first, copied)) {
+                case KeptFetchResponse.Piece first -> {
+                    if (isLast(first)
+                            || take(source, new KeptFetchRequest(point, until, first.file(), 0), first, copied)) {
                         point = new KeptPoint(end(), -1, 0);
                         attempts = 0;
                     } else if (++attempts == MAX_ATTEMPTS) {
-                        throw new IOException("the kept file after position " + point.end() + " arrived damaged, or changed while it was read, " + MAX_ATTEMPTS + " times: check the node's /health/ready for damage");
+                        throw new IOException("the kept file after position " + point.end()
+                                + " arrived damaged, or changed while it was read, " + MAX_ATTEMPTS
+                                + " times: check the node's /health/ready for damage");
                     }
                 }
             }
@@ -150,7 +153,7 @@ public final class KeptBackup {
         }
     }
 
-    private boolean isLast(KeptAnswer.Piece first) throws IOException {
+    private boolean isLast(KeptFetchResponse.Piece first) throws IOException {
         if (files.isEmpty() || first.bytes().byteSize() < KeptShape.BYTES) return false;
         return KeptShape.decode(first.bytes().asSlice(0, KeptShape.BYTES), first.total())
                         .filter(files.getLast().shape()::equals)
@@ -159,30 +162,31 @@ public final class KeptBackup {
     }
 
     /// False if the file is damaged, or the source has gone on with another one.
-    private boolean take(Source source, KeptAsk ask, KeptAnswer.Piece first, LongConsumer copied) throws IOException {
+    private boolean take(Source source, KeptFetchRequest ask, KeptFetchResponse.Piece first, LongConsumer copied)
+            throws IOException {
         if (disk.usableBytes() < first.total())
             throw new IOException("the destination disk is full: free up space on it");
         disk.delete(KeptExchange.NAME);
         try (var target = disk.create(KeptExchange.NAME, 0)) {
             target.write(0, first.bytes());
             for (long at = first.bytes().byteSize(); at < first.total(); ) {
-                var answer = source.ask(new KeptAsk(ask.point(), ask.until(), ask.file(), at));
-                if (!(answer instanceof KeptAnswer.Piece next) || !isNext(first, at, next)) return false;
+                var answer = source.ask(new KeptFetchRequest(ask.point(), ask.until(), ask.file(), at));
+                if (!(answer instanceof KeptFetchResponse.Piece next) || !isNext(first, at, next)) return false;
                 target.write(at, next.bytes());
                 at += next.bytes().byteSize();
             }
-            target.force();
+            target.fsync();
         }
         var taken = KeptFile.open(disk, KeptExchange.NAME);
         if (taken.isEmpty() || !isSound(disk, taken.get())) return false;
         disk.rename(KeptExchange.NAME, name(nextNumber));
-        disk.forceNames();
+        disk.fsyncNames();
         add(file(disk, nextNumber++));
         copied.accept(first.total());
         return true;
     }
 
-    private static boolean isNext(KeptAnswer.Piece first, long offset, KeptAnswer.Piece next) {
+    private static boolean isNext(KeptFetchResponse.Piece first, long offset, KeptFetchResponse.Piece next) {
         return next.file() == first.file() && next.total() == first.total() && next.offset() == offset;
     }
 
@@ -213,7 +217,7 @@ public final class KeptBackup {
     /// Leaves out all files: they are of a history that the cluster gave up.
     public void clear() throws IOException {
         while (!files.isEmpty()) remove(files.getLast());
-        disk.forceNames();
+        disk.fsyncNames();
     }
 
     /// Leaves out the files of which nothing is served by a state that has these topic starts. That state knows which

@@ -30,14 +30,14 @@ final class KeptCopy {
 
     /// Limits for a file, whose index is in memory while it is written. A last file below `smallBytes` is written
     /// again with what comes now, so that few messages do not make many files.
-    record Sizes(long mostBytes, long mostEntries, int mostKeys, long smallBytes) {
-        private static final long MOST_BYTES = 256L << 20;
-        private static final long MOST_ENTRIES = 1 << 18;
-        private static final int MOST_KEYS = 1 << 20;
+    record Sizes(long maxBytes, long maxEntries, int maxKeys, long smallBytes) {
+        private static final long MAX_BYTES = 256L << 20;
+        private static final long MAX_ENTRIES = 1 << 18;
+        private static final int MAX_KEYS = 1 << 20;
 
         static Sizes of(long segmentBytes) {
-            long most = Math.min(MOST_BYTES, segmentBytes);
-            return new Sizes(most, MOST_ENTRIES, MOST_KEYS, most / 16);
+            long max = Math.min(MAX_BYTES, segmentBytes);
+            return new Sizes(max, MAX_ENTRIES, MAX_KEYS, max / 16);
         }
     }
 
@@ -135,10 +135,9 @@ final class KeptCopy {
     }
 
     /// Bytes that the next file may take, with its index.
-    long mostBytes() {
-        long data = Math.min(sizes.mostBytes, to - from);
-        long index =
-                sizes.mostEntries * (EntryLayout.BYTES + KeptFile.PLACE_BYTES) + (long) sizes.mostKeys * Long.BYTES;
+    long maxBytes() {
+        long data = Math.min(sizes.maxBytes, to - from);
+        long index = sizes.maxEntries * (EntryLayout.BYTES + KeptFile.PLACE_BYTES) + (long) sizes.maxKeys * Long.BYTES;
         return data + Math.min(4 * data, index) + (1 << 20);
     }
 
@@ -182,7 +181,7 @@ final class KeptCopy {
     }
 
     private boolean isFull(KeptDraft out) {
-        return out.dataBytes() >= sizes.mostBytes || out.entries() >= sizes.mostEntries || out.keys() >= sizes.mostKeys;
+        return out.dataBytes() >= sizes.maxBytes || out.entries() >= sizes.maxEntries || out.keys() >= sizes.maxKeys;
     }
 
     private void copy(long record, int bytes, KeptDraft out) throws IOException {

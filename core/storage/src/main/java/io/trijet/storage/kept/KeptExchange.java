@@ -2,7 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.record.RecordLayout;
@@ -79,23 +79,23 @@ public final class KeptExchange {
 
     /// A file on its way.
     private static final class Taking {
-        final KeptAnswer.Piece first;
+        final KeptFetchResponse.Piece first;
         final DiskFile file;
         final KeptCheck check;
         /// The file is closed when its fsync completes.
         boolean isEnding;
 
-        Taking(KeptAnswer.Piece first, DiskFile file) {
+        Taking(KeptFetchResponse.Piece first, DiskFile file) {
             this.first = first;
             this.file = file;
             check = new KeptCheck(first.total());
         }
 
-        boolean isNext(KeptAnswer.Piece piece) {
+        boolean isNext(KeptFetchResponse.Piece piece) {
             return first.file() == piece.file() && first.total() == piece.total() && check.position() == piece.offset();
         }
 
-        void write(KeptAnswer.Piece piece) throws IOException {
+        void write(KeptFetchResponse.Piece piece) throws IOException {
             file.write(check.position(), piece.bytes());
             check.add(piece.bytes());
         }
@@ -114,22 +114,23 @@ public final class KeptExchange {
 
     // ---- Giving
 
-    /// What comes next: a file, at most `mostBytes` of it, if there is one. `isCurrent`: no log is more recent.
-    public KeptAnswer after(KeptAsk ask, int mostBytes, boolean isCurrent) throws IOException {
-        boolean canTell = !isIncomplete && ask.point().record() < log.writtenEnd();
-        if (!canTell) return new KeptAnswer.Whole(0);
-        if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptAnswer.Whole(0);
+    /// What comes next: a file, at most `maxBytes` of it, if there is one. `isCurrent`: no log is more recent.
+    public KeptFetchResponse after(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
+        boolean canReport = !isIncomplete && ask.point().record() < log.writtenEnd();
+        if (!canReport) return new KeptFetchResponse.Whole(0);
+        if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptFetchResponse.Whole(0);
         if (!isKnown(ask.point()))
-            return isDamagedAt(ask.point().record()) ? new KeptAnswer.Whole(0) : new KeptAnswer.Unknown();
+            return isDamagedAt(ask.point().record()) ? new KeptFetchResponse.Whole(0) : new KeptFetchResponse.Unknown();
         for (var next : kept.files()) {
             if (next.to() <= ask.point().end()) continue;
             boolean isSame = next.sequence() == ask.file() && ask.offset() < next.bytes();
             long from = isSame ? ask.offset() : 0;
-            return kept.piece(next, from, mostBytes)
-                    .<KeptAnswer>map(bytes -> new KeptAnswer.Piece(next.sequence(), next.bytes(), from, bytes))
-                    .orElse(new KeptAnswer.Whole(0));
+            return kept.piece(next, from, maxBytes)
+                    .<KeptFetchResponse>map(
+                            bytes -> new KeptFetchResponse.Piece(next.sequence(), next.bytes(), from, bytes))
+                    .orElse(new KeptFetchResponse.Whole(0));
         }
-        return new KeptAnswer.Whole(shard.isSharedBelow(ask.until(), isCurrent) ? ask.until() : 0);
+        return new KeptFetchResponse.Whole(shard.isSharedBelow(ask.until(), isCurrent) ? ask.until() : 0);
     }
 
     /// True if the record is here as well, with the same checksum, which covers those of all records before it.
@@ -165,7 +166,7 @@ public final class KeptExchange {
     }
 
     /// Takes a piece of a file that may have what is unreadable in this range, whether it is damaged or not.
-    public void takeCopy(KeptAnswer.Piece piece, Damaged range, Consumer<Taken> outcome) throws IOException {
+    public void takeCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<Taken> outcome) throws IOException {
         take(piece, new Purpose.Repair(range), outcome);
     }
 
@@ -216,11 +217,11 @@ public final class KeptExchange {
     }
 
     /// For what comes after `point`: the next piece of a file that is being taken, or a new one.
-    public KeptAsk ask(KeptPoint point, long until) {
+    public KeptFetchRequest ask(KeptPoint point, long until) {
         var now = taking;
         return now == null
-                ? new KeptAsk(point, until, NO_FILE, 0)
-                : new KeptAsk(point, until, now.first.file(), now.check.position());
+                ? new KeptFetchRequest(point, until, NO_FILE, 0)
+                : new KeptFetchRequest(point, until, now.first.file(), now.check.position());
     }
 
     /// True if this member does not have everything that must be kept: its log has passed over something.
@@ -239,7 +240,7 @@ public final class KeptExchange {
     public void complete() throws IOException {
         if (!isIncomplete) return;
         kept.disk().delete(INCOMPLETE);
-        kept.disk().forceNames();
+        kept.disk().fsyncNames();
         isIncomplete = false;
     }
 
@@ -252,12 +253,12 @@ public final class KeptExchange {
     /// Receives a piece of the file that follows the position `from`. A damaged file is accepted only if
     /// `isLastChance`: most of it can be read, and it is recorded as damaged. Reports the outcome immediately, or
     /// when a whole file is durable.
-    public void take(KeptAnswer.Piece piece, long from, boolean isLastChance, Consumer<Taken> outcome)
+    public void take(KeptFetchResponse.Piece piece, long from, boolean isLastChance, Consumer<Taken> outcome)
             throws IOException {
         take(piece, new Purpose.Replace(from, isLastChance), outcome);
     }
 
-    private void take(KeptAnswer.Piece piece, Purpose purpose, Consumer<Taken> outcome) throws IOException {
+    private void take(KeptFetchResponse.Piece piece, Purpose purpose, Consumer<Taken> outcome) throws IOException {
         var now = taking;
         if (now == null || !now.isNext(piece)) {
             forget();
@@ -279,9 +280,9 @@ public final class KeptExchange {
 
     private void end(Taking whole, Purpose purpose, Consumer<Taken> outcome) {
         whole.isEnding = true;
-        whole.file.force(
+        whole.file.fsync(
                 context.lane(),
-                Forced.then(
+                Fsynced.then(
                         () -> {
                             whole.file.close();
                             if (taking != whole) return;
@@ -324,9 +325,9 @@ public final class KeptExchange {
         var name = kept.nextName();
         kept.disk().rename(NAME, name);
         kept.disk()
-                .forceNames(
+                .fsyncNames(
                         context.lane(),
-                        Forced.then(
+                        Fsynced.then(
                                 () -> {
                                     add(name, from, fault);
                                     outcome.accept(Taken.FILE);

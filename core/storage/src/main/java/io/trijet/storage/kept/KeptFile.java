@@ -369,12 +369,12 @@ final class KeptFile {
     }
 
     /// Positions of the last records below `below` that may have a key with this hash, the last first.
-    List<Long> recordsWithKey(long hash, long below, int most) throws IOException {
+    List<Long> recordsWithKey(long hash, long below, int max) throws IOException {
         var found = new ArrayList<Long>();
         if (!shape.hasKeys()) return found;
         int end = (int) placeOf(Math.min(below, to) - 1) + 1;
         var keys = new KeptKeys(this::index, shape.keysAt(), shape.keys());
-        for (int place : keys.places(hash, end, most)) {
+        for (int place : keys.places(hash, end, max)) {
             long record = place(place, 0);
             if (!isArchived() && !isConfirmed(place)) throw new IOException("place " + place + " is damaged");
             if (record >= from) found.add(record);

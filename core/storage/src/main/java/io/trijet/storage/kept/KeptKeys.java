@@ -55,20 +55,20 @@ final class KeptKeys {
         return hash >>> UNUSED_HASH_BITS << PLACE_BITS | place;
     }
 
-    /// The places below `end` whose records may have a key with this hash, the last first, at most `most`.
-    List<Integer> places(long hash, int end, int most) throws IOException {
+    /// The places below `end` whose records may have a key with this hash, the last first, at most `max`.
+    List<Integer> places(long hash, int end, int max) throws IOException {
         var found = new ArrayList<Integer>();
         if (count == 0) return found;
         var rows = rows();
-        long least = key(hash, 0);
+        long min = key(hash, 0);
         long below = key(hash, 0) + end;
         for (int number = lastRowBelow(rows, below); number >= 0; number--) {
             var block = block(rows, number);
             for (int i = (int) (block.byteSize() / Long.BYTES) - 1; i >= 0; i--) {
                 long key = block.get(LONG, (long) i * Long.BYTES);
                 if (key >= below) continue;
-                if (key < least || found.size() == most) return found;
-                int place = (int) (key - least);
+                if (key < min || found.size() == max) return found;
+                int place = (int) (key - min);
                 // A message may have a key twice.
                 if (found.isEmpty() || found.getLast() != place) found.add(place);
             }

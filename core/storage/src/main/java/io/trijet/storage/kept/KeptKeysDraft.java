@@ -13,13 +13,13 @@ import java.util.zip.CRC32C;
 /// They are held in memory, partitioned by their first bits, until all are known. Then each partition is sorted and
 /// emitted separately, so that the lane can do other work in between.
 final class KeptKeysDraft {
-    private static final int GROUPS = 256;
-    private static final int GROUP_SHIFT = 55;
+    private static final int BUCKETS = 256;
+    private static final int BUCKET_SHIFT = 55;
     private static final int FIRST_KEYS = 8;
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
 
-    private final long[][] groups = new long[GROUPS][0];
-    private final int[] counts = new int[GROUPS];
+    private final long[][] buckets = new long[BUCKETS][0];
+    private final int[] counts = new int[BUCKETS];
     private int count;
     /// Groups that have left.
     private int left;
@@ -37,19 +37,20 @@ final class KeptKeysDraft {
 
     void add(long hash, int place) {
         long key = KeptKeys.key(hash, place);
-        int group = (int) (key >>> GROUP_SHIFT);
-        int at = counts[group]++;
-        if (at == groups[group].length) groups[group] = Arrays.copyOf(groups[group], Math.max(FIRST_KEYS, 2 * at));
-        groups[group][at] = key;
+        int bucket = (int) (key >>> BUCKET_SHIFT);
+        int at = counts[bucket]++;
+        if (at == buckets[bucket].length)
+            buckets[bucket] = Arrays.copyOf(buckets[bucket], Math.max(FIRST_KEYS, 2 * at));
+        buckets[bucket][at] = key;
         count++;
     }
 
     /// The next keys in order; empty once all have been emitted.
     MemorySegment next() {
-        while (left < GROUPS && counts[left] == 0) left++;
-        if (left == GROUPS) return NOTHING;
-        var keys = Arrays.copyOf(groups[left], counts[left]);
-        groups[left++] = new long[0];
+        while (left < BUCKETS && counts[left] == 0) left++;
+        if (left == BUCKETS) return NOTHING;
+        var keys = Arrays.copyOf(buckets[left], counts[left]);
+        buckets[left++] = new long[0];
         Arrays.sort(keys);
         var bytes = MemorySegment.ofArray(new byte[keys.length * Long.BYTES]);
         for (int i = 0; i < keys.length; i++) bytes.set(LONG, (long) i * Long.BYTES, keys[i]);

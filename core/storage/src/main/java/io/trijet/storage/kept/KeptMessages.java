@@ -31,7 +31,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
     /// Above this number files are open only while they are read.
-    private static final int MOST_OPEN = 16;
+    private static final int MAX_OPEN = 16;
 
     private final StorageContext context;
     private final Disk disk;
@@ -87,14 +87,17 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     }
 
     private static boolean isTemporary(String name) {
-        return name.equals(ArchivedIndex.NAME) || name.equals(ArchiveBlocks.NAME) || name.startsWith(PeerCopies.PREFIX);
+        return name.equals(ArchivedIndex.NAME)
+                || name.equals(ArchiveBlockCache.NAME)
+                || name.startsWith(PeerCopies.PREFIX);
     }
 
     /// A power cut right after a repair may bring the damaged file back.
     private void deleteIfReplaced(String name) throws IOException {
         var shape = KeptFile.frame(disk, name);
         if (shape.isEmpty() || !isCoveredByYounger(shape.get(), name))
-            throw new IOException("the file " + DIRECTORY + "/" + name + " is damaged; it holds messages of topics with a longer retention than the log. "
+            throw new IOException("the file " + DIRECTORY + "/" + name
+                    + " is damaged; it holds messages of topics with a longer retention than the log. "
                     + DataDirectory.REPLACEMENT);
         disk.delete(name);
     }
@@ -273,9 +276,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
 
     /// Bytes of a file for another member. A damaged file is sent, too: the receiver notices, and may need what is
     /// sound in it. Empty for the damaged index of an archived file, which a receiver cannot always check.
-    Optional<MemorySegment> piece(KeptFile file, long offset, int mostBytes) {
+    Optional<MemorySegment> piece(KeptFile file, long offset, int maxBytes) {
         use(file);
-        var piece = MemorySegment.ofArray(new byte[(int) Math.min(mostBytes, file.bytes() - offset)]);
+        var piece = MemorySegment.ofArray(new byte[(int) Math.min(maxBytes, file.bytes() - offset)]);
         SectorSalvage.read(file::read, offset, piece);
         scrub.sending(file, offset, piece);
         return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
@@ -287,16 +290,16 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     }
 
     /// How much of each file is served, of which the queues begin at these offsets.
-    List<KeptWaste.Load> loads(ToLongFunction<QueueKey> minOffset) {
-        var loads = new ArrayList<KeptWaste.Load>(files.size());
+    List<KeptCompactionRule.Load> loads(ToLongFunction<QueueKey> minOffset) {
+        var loads = new ArrayList<KeptCompactionRule.Load>(files.size());
         for (var file : files) {
             if (file.isArchived() || damage.has(file)) {
-                loads.add(KeptWaste.Load.UNTOUCHED);
+                loads.add(KeptCompactionRule.Load.UNTOUCHED);
                 continue;
             }
             long served = 0;
             for (var extent : file.extents()) served += extent.bytesFrom(minOffset.applyAsLong(extent.queue()));
-            loads.add(new KeptWaste.Load(
+            loads.add(new KeptCompactionRule.Load(
                     file.dataBytes(), served, file.hasKeys() && !(areCutFilesWritten && file.isCut())));
         }
         return loads;
@@ -389,7 +392,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         if (file.isOpen()) return;
         open.remove(file);
         open.add(file);
-        if (open.size() > MOST_OPEN) open.removeFirst().rest();
+        if (open.size() > MAX_OPEN) open.removeFirst().rest();
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class KeptRestore {
             else copyBelow(file, start);
             needsArchive |= file.isArchived();
         }
-        target.forceNames();
+        target.fsyncNames();
     }
 
     private void copy(Disk source, String name) throws IOException {
@@ -61,7 +61,7 @@ public final class KeptRestore {
                 read.read(at, bytes);
                 written.write(at, bytes);
             }
-            written.force();
+            written.fsync();
         }
     }
 
@@ -81,7 +81,7 @@ public final class KeptRestore {
             // Until all are written.
         }
         try (var written = draft.end(position)) {
-            written.force();
+            written.fsync();
         }
         if (record >= 0) target.rename(KeptDraft.NAME, file.name());
     }

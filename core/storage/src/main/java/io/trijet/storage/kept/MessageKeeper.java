@@ -2,7 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
-import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
@@ -63,7 +63,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// A repair leaves out what is not served, so it waits until the shard has first deleted by that knowledge.
     private boolean mayRepair;
 
-    private boolean isFullTold;
+    private boolean isFullReported;
 
     /// The first record of the log that could not be copied; -1 if there is none.
     private long unreadable = -1;
@@ -228,7 +228,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// would have to wait.
     public void compact() throws IOException {
         if (copying != null || kept.isEmpty() || !knowsTopics()) return;
-        var waste = KeptWaste.find(kept.loads(queues::minOffset), sizes.mostBytes());
+        var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes.maxBytes());
         if (!waste.isEmpty()) rewrite(List.copyOf(kept.files().subList(waste.first(), waste.end())));
     }
 
@@ -258,17 +258,17 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private void goOn(KeptCopy copy, Runnable whenDone) {
         if (copying != copy) return;
         try {
-            if (!log.hasSpare(copy.mostBytes())) {
+            if (!log.hasSpare(copy.maxBytes())) {
                 context.meter().add(StorageMetric.KEPT_PUT_OFF, 1);
-                if (!isFullTold)
-                    LOG.error(
-                            "not enough disk space for messages with a longer retention than the log," + " so log deletion is paused: free some space, or lower the retention of topics");
-                isFullTold = true;
+                if (!isFullReported)
+                    LOG.error("not enough disk space for messages with a longer retention than the log,"
+                            + " so log deletion is paused: free some space, or lower the retention of topics");
+                isFullReported = true;
                 drop();
             } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
                 context.lane().at(context.clock().nanos() + PAUSE_NANOS, () -> goOn(copy, whenDone));
             } else {
-                force(copy, copy.end(), whenDone);
+                fsync(copy, copy.end(), whenDone);
             }
         } catch (CorruptRecordException e) {
             putOff(e);
@@ -289,7 +289,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         // Damage in a kept file was recorded where it was read.
         if (!(damage instanceof ArchivedRecordException) && damage.position() >= log.startPosition()) {
             LOG.warn(
-                    "log deletion is paused until a damaged record can be copied to kept/;" + " other replicas may have it. If none does, lower the retention of its topic why={}",
+                    "log deletion is paused until a damaged record can be copied to kept/;"
+                            + " other replicas may have it. If none does, lower the retention of its topic why={}",
                     damage.getMessage());
             log.suspect(damage.position());
             if (unreadable < log.startPosition()) unreadable = damage.position();
@@ -297,10 +298,10 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         drop();
     }
 
-    private void force(KeptCopy copy, DiskFile file, Runnable whenDone) {
-        file.force(
+    private void fsync(KeptCopy copy, DiskFile file, Runnable whenDone) {
+        file.fsync(
                 context.lane(),
-                Forced.then(
+                Fsynced.then(
                         () -> {
                             file.close();
                             if (copying == copy) name(copy, kept.nextName(), whenDone);
@@ -311,9 +312,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private void name(KeptCopy copy, String name, Runnable whenDone) throws IOException {
         kept.disk().rename(KeptDraft.NAME, name);
         kept.disk()
-                .forceNames(
+                .fsyncNames(
                         context.lane(),
-                        Forced.then(
+                        Fsynced.then(
                                 () -> {
                                     if (copying == copy) named(copy, name, whenDone);
                                     // Otherwise it would lie unchecked until the next start, and count then.
@@ -327,7 +328,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
         kept.add(file);
         queues.olderChanged(file.topics());
-        isFullTold = false;
+        isFullReported = false;
         context.meter().add(StorageMetric.KEPT_FILES_WRITTEN, 1);
         LOG.info("messages kept from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
         if (copy.isDone()) {

@@ -20,7 +20,8 @@ public final class RecordCheck {
     public static Optional<String> header(MemorySegment bytes, long offset, long room, long position) {
         if (room < RecordLayout.HEADER_BYTES) return Optional.of("only " + room + " bytes are left for a header");
         int length = RecordLayout.length(bytes, offset);
-        if (length < RecordLayout.HEADER_BYTES) return Optional.of("length " + length + " is less than the header size of 32");
+        if (length < RecordLayout.HEADER_BYTES)
+            return Optional.of("length " + length + " is less than the header size of 32");
         if (RecordLayout.aligned(length) > room)
             return Optional.of("length " + length + " exceeds the " + room + " bytes left");
         long claimed = RecordLayout.position(bytes, offset);

@@ -204,7 +204,7 @@ final class CheckpointsTest {
     @Test
     void a_failed_force_is_told_and_the_checkpoint_does_not_count() throws IOException {
         var checkpoints = open();
-        node.disk().faults().failForces(name -> name.contains("checkpoints"), 1);
+        node.disk().faults().failFsyncs(name -> name.contains("checkpoints"), 1);
         save(checkpoints, 10);
         settle();
         assertThat(failures).hasSize(1);

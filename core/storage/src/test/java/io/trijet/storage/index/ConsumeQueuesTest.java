@@ -374,7 +374,7 @@ final class ConsumeQueuesTest {
         var queues = open();
         feed(queues, 15);
         world.runFor(1_000_000_000);
-        node.disk().faults().failForces(name -> name.contains("queues/"), 1);
+        node.disk().faults().failFsyncs(name -> name.contains("queues/"), 1);
         feed(queues, 25);
         world.runFor(1_000_000_000);
         assertThat(failures).hasSize(1);
@@ -384,7 +384,7 @@ final class ConsumeQueuesTest {
     @Test
     void a_failed_force_of_the_oldest_run_is_told() throws IOException {
         var queues = open();
-        node.disk().faults().failForces(name -> name.contains("queues/"), 1);
+        node.disk().faults().failFsyncs(name -> name.contains("queues/"), 1);
         feed(queues, 15);
         world.runFor(1_000_000_000);
         assertThat(failures).hasSize(1);
@@ -393,7 +393,7 @@ final class ConsumeQueuesTest {
 
     @Test
     void runs_that_wait_for_their_force_are_few() throws IOException {
-        node.disk().forceTakes(1_000_000_000, 1_000_000_001);
+        node.disk().fsyncTakes(1_000_000_000, 1_000_000_001);
         var queues = open();
         feed(queues, 105);
         assertThat(queues.durablePosition()).isGreaterThanOrEqualTo(6000);

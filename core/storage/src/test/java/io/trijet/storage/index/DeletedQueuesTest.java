@@ -66,15 +66,15 @@ final class DeletedQueuesTest {
     @Test
     void topics_that_are_made_and_deleted_for_ever_take_no_more_and_no_more_room() throws IOException {
         var queues = open();
-        int most = 0;
+        int max = 0;
         for (int round = 0; round < 3_000; round++) {
             send(queues, "topic-" + round);
             delete(queues, "topic-" + round);
             if (round % 10 == 9) beginLogAt(queues, next);
             assertThat(queues.maxOffsets()).hasSizeLessThanOrEqualTo(4 * 30);
-            if (round == 2_000) most = queues.allRanges().size();
+            if (round == 2_000) max = queues.allRanges().size();
         }
-        assertThat(queues.allRanges()).hasSizeLessThanOrEqualTo(most + 200).hasSizeLessThan(1024 + 200);
+        assertThat(queues.allRanges()).hasSizeLessThanOrEqualTo(max + 200).hasSizeLessThan(1024 + 200);
         assertThat(failures).isEmpty();
     }
 

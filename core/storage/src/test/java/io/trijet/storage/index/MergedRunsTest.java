@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MergedRunsTest {
     private static final IndexConfig TINY = new IndexConfig(10, 1 << 20);
     /// Those that may wait for their force, and as many as are not worth merging.
-    private static final int FEW = RunFiles.MAX_UNFORCED + MergeRule.FANOUT;
+    private static final int FEW = RunFiles.MAX_UNSYNCED + MergeRule.FANOUT;
 
     private final World world = new World(1);
     private final SimulatedNode node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));

@@ -9,13 +9,13 @@ import io.trijet.harness.evidence.MessageBody;
 import io.trijet.lab.cluster.Challenge;
 import io.trijet.lab.cluster.ClusterObserver;
 import io.trijet.lab.cluster.Supervisor;
+import io.trijet.lab.http.LabRoutes;
 import io.trijet.lab.http.LabServer;
 import io.trijet.lab.http.Parameters;
 import io.trijet.lab.http.Reply;
-import io.trijet.lab.http.Routes;
-import io.trijet.lab.operation.Comparing;
-import io.trijet.lab.operation.Followed;
+import io.trijet.lab.operation.ComparisonOptions;
 import io.trijet.lab.operation.Operations;
+import io.trijet.lab.operation.StreamedOperation;
 import io.trijet.lab.operation.ToolRunner;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +38,8 @@ public record ChallengeEndpoints(
     private static final int BENCHMARK_MESSAGES = 1_000_000;
 
     /// Where there is something to promote there is one group.
-    private static final String FIRST_GROUP = ClusterShape.of(ClusterMode.SYNC, ClusterPlan.Flush.SYNC)
-            .groupNames()
+    private static final String FIRST_BROKER_NAME = ClusterShape.of(ClusterMode.SYNC, ClusterPlan.Flush.SYNC)
+            .brokerNames()
             .getFirst();
 
     private interface Action {
@@ -47,7 +47,7 @@ public record ChallengeEndpoints(
     }
 
     @Override
-    public void register(Routes routes) {
+    public void register(LabRoutes routes) {
         get(routes, "startMaster", given -> challenge.startMaster(mode(given)), "mode");
         get(routes, "startSlave", given -> challenge.startSlave(slaves(given)), "count");
         get(routes, "sendMessage", given -> challenge.sendMessage(count(given), size(given), _ -> {}), "count", "size");
@@ -57,16 +57,22 @@ public record ChallengeEndpoints(
         get(
                 routes,
                 "promote",
-                given -> challenge.promote(given.text("node", "n1"), FIRST_GROUP, given.flag("acceptDataLoss", false)),
+                given -> challenge.promote(
+                        given.text("node", "n1"), FIRST_BROKER_NAME, given.flag("acceptDataLoss", false)),
                 "node",
                 "acceptDataLoss");
-        get(routes, "transfer", given -> challenge.transfer(given.text("node", "n1"), group(given)), "node", "group");
+        get(
+                routes,
+                "transfer",
+                given -> challenge.transfer(given.text("node", "n1"), brokerName(given)),
+                "node",
+                "group");
         get(routes, "verifyData", _ -> challenge.verifyData());
         get(routes, "benchmark", this::benchmark, "mode", "messages", "size", "crash");
         get(routes, "bug", this::bug, "n");
     }
 
-    private static void get(Routes routes, String name, Action action, String... parameters) {
+    private static void get(LabRoutes routes, String name, Action action, String... parameters) {
         var known = Set.of(parameters);
         routes.getToRun(
                 PREFIX + name, !READING.contains(name), request -> action.run(Parameters.ofQuery(request, known)));
@@ -90,30 +96,30 @@ public record ChallengeEndpoints(
         return given.number("size", DEFAULT_SIZE, MessageBody.MINIMUM_BYTES, MAXIMUM_SIZE);
     }
 
-    static Comparing comparison(List<String> modes, Parameters given) {
+    static ComparisonOptions comparison(List<String> modes, Parameters given) {
         int messages = given.number("messages", BENCHMARK_MESSAGES, 1, BENCHMARK_MAXIMUM_MESSAGES);
-        return new Comparing(modes, messages, size(given), given.flag("crash", true));
+        return new ComparisonOptions(modes, messages, size(given), given.flag("crash", true));
     }
 
-    private Optional<String> group(Parameters given) throws InterruptedException {
+    private Optional<String> brokerName(Parameters given) throws InterruptedException {
         var name = given.text("group");
-        if (name.isPresent()) observer.requireStarted().requireGroup(name.get());
+        if (name.isPresent()) observer.requireStarted().requireShard(name.get());
         return name;
     }
 
     /// The same operation as under `/v1`, which here ends with who asked for it.
     private Reply benchmark(Parameters given) {
-        var wish = comparison(List.of(mode(given).orElse(ClusterMode.RAFT).word()), given);
-        return new Followed(
+        var options = comparison(List.of(mode(given).orElse(ClusterMode.RAFT).word()), given);
+        return new StreamedOperation(
                 operations,
                 "bench",
-                wish.describe(),
-                (progress, listener) -> errands.compare(wish, wish.arguments("--no-report"), progress, listener));
+                options.describe(),
+                (progress, listener) -> errands.compare(options, options.arguments("--no-report"), progress, listener));
     }
 
     private Reply bug(Parameters given) {
         var bug = Bug.of(given.number("n", 1, 1, Bug.values().length));
-        return new Followed(
+        return new StreamedOperation(
                 operations,
                 "bug-" + bug.number(),
                 bug.lesson().question(),

@@ -4,7 +4,7 @@ package io.trijet.lab.api;
 import io.trijet.lab.cluster.Challenge;
 import io.trijet.lab.cluster.ClusterObserver;
 import io.trijet.lab.cluster.Supervisor;
-import io.trijet.lab.fault.Faults;
+import io.trijet.lab.fault.ActiveFaults;
 import io.trijet.lab.traffic.Evidence;
 import io.trijet.lab.watch.ClusterView;
 import io.trijet.lab.watch.State;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /// Reads the state of the lab's cluster: processes from the supervisor, shards from the nodes, and the lab's own
 /// actions.
 public record ClusterReader(
-        Supervisor supervisor, ClusterObserver observer, Challenge challenge, Evidence evidence, Faults faults) {
+        Supervisor supervisor, ClusterObserver observer, Challenge challenge, Evidence evidence, ActiveFaults faults) {
     /// What one look gives, if there is a cluster. Called by one thread only.
     Optional<ClusterView> look() throws InterruptedException {
         var view = observer.observe();
@@ -23,7 +23,7 @@ public record ClusterReader(
 
     State.Ledger ledger() {
         var meter = evidence.meter();
-        int perSecond = evidence.traffic().wish().perSecond();
+        int perSecond = evidence.traffic().options().perSecond();
         return new State.Ledger(
                 evidence.acknowledged().orElse(null),
                 meter.failedCount() + meter.unknownCount(),

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// admitted, so that the nodes can still be started.
 public record ClusterUsers(Supervisor supervisor, NodeApiClient http) implements LabAccess.Users {
     @Override
-    public Optional<String> refusal(Credentials given, Action action) {
+    public Optional<String> rejection(Credentials given, Action action) {
         try {
             for (var node : supervisor.running()) {
                 try {
@@ -24,7 +24,7 @@ public record ClusterUsers(Supervisor supervisor, NodeApiClient http) implements
                     // The next one may know.
                 }
             }
-        } catch (NodeApiClient.Refused e) {
+        } catch (NodeApiClient.Rejected e) {
             return Optional.of(e.detail());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -9,18 +9,18 @@ import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.lab.cluster.ClusterGrowth;
 import io.trijet.lab.cluster.Supervisor;
-import io.trijet.lab.fault.FaultWish;
+import io.trijet.lab.fault.FaultRequest;
 import io.trijet.lab.http.LabProblem;
+import io.trijet.lab.http.LabRoutes;
 import io.trijet.lab.http.LabServer;
 import io.trijet.lab.http.Parameters;
 import io.trijet.lab.http.Reply;
-import io.trijet.lab.http.Routes;
 import io.trijet.lab.http.Waiting;
 import io.trijet.lab.operation.Comparisons;
-import io.trijet.lab.operation.Followed;
 import io.trijet.lab.operation.Operation;
 import io.trijet.lab.operation.Operation.Work;
 import io.trijet.lab.operation.Operations;
+import io.trijet.lab.operation.StreamedOperation;
 import io.trijet.lab.operation.ToolRunner;
 import io.trijet.lab.traffic.Traffic;
 import java.util.Arrays;
@@ -49,7 +49,7 @@ public record ControlEndpoints(
     }
 
     @Override
-    public void register(Routes routes) {
+    public void register(LabRoutes routes) {
         var supervisor = cluster.supervisor();
         onNode(routes, "start", node -> supervisor.start(List.of(node)));
         onNode(routes, "resume", node -> supervisor.start(List.of(node)));
@@ -67,7 +67,7 @@ public record ControlEndpoints(
         post(routes, "/v1/bench", this::bench);
         post(routes, "/v1/bugs/{n}", this::bug);
         post(routes, "/v1/stand-still", this::standStill);
-        post(routes, "/v1/faults", request -> cluster.faults().inject(FaultWish.of(Parameters.unchecked(request))));
+        post(routes, "/v1/faults", request -> cluster.faults().inject(FaultRequest.of(Parameters.unchecked(request))));
         delete(routes, "/v1/faults", _ -> healed(cluster.faults().healAll()));
         delete(routes, "/v1/faults/{id}", request -> healed(cluster.faults().heal(named(request, "id"))));
         delete(routes, "/v1/operations/{id}", request -> operations.cancel(named(request, "id")));
@@ -77,16 +77,16 @@ public record ControlEndpoints(
         return request.path().pathParameters().get(part);
     }
 
-    private static void delete(Routes routes, String path, Routes.Action action) {
+    private static void delete(LabRoutes routes, String path, LabRoutes.Action action) {
         routes.delete(path, request -> made(action, request));
     }
 
-    private static void post(Routes routes, String path, Routes.Action action) {
+    private static void post(LabRoutes routes, String path, LabRoutes.Action action) {
         routes.post(path, request -> made(action, request));
     }
 
     /// Everything but how long to wait stands in the body: what stands elsewhere is not passed over.
-    private static Object made(Routes.Action action, ServerRequest request) throws Exception {
+    private static Object made(LabRoutes.Action action, ServerRequest request) throws Exception {
         Parameters.ofQuery(request, List.of(WAIT));
         return action.answer(request);
     }
@@ -98,7 +98,7 @@ public record ControlEndpoints(
 
     // ---- Nodes and groups
 
-    private void onNode(Routes routes, String verb, NodeAction action) {
+    private void onNode(LabRoutes routes, String verb, NodeAction action) {
         post(routes, "/v1/nodes/{node}/" + verb, request -> {
             var node = node(request);
             action.on(node);
@@ -106,7 +106,7 @@ public record ControlEndpoints(
         });
     }
 
-    private void slowlyOnNode(Routes routes, String verb, NodeAction action) {
+    private void slowlyOnNode(LabRoutes routes, String verb, NodeAction action) {
         post(routes, "/v1/nodes/{node}/" + verb, request -> {
             var node = node(request);
             return operate(request, verb, verb + " " + node.name(), _ -> {
@@ -134,16 +134,16 @@ public record ControlEndpoints(
     private Object promote(ServerRequest request) throws InterruptedException {
         var given = Parameters.ofBody(request, "node", "acceptDataLoss");
         return cluster.challenge()
-                .promote(given.text("node", "n1"), group(request), given.flag("acceptDataLoss", false));
+                .promote(given.text("node", "n1"), brokerName(request), given.flag("acceptDataLoss", false));
     }
 
     private Object transfer(ServerRequest request) throws InterruptedException {
         var node = Parameters.ofBody(request, "node").text("node", "n1");
-        return cluster.challenge().transfer(node, Optional.of(group(request)));
+        return cluster.challenge().transfer(node, Optional.of(brokerName(request)));
     }
 
-    private String group(ServerRequest request) throws InterruptedException {
-        return cluster.observer().requireStarted().requireGroup(named(request, "group"));
+    private String brokerName(ServerRequest request) throws InterruptedException {
+        return cluster.observer().requireStarted().requireShard(named(request, "group"));
     }
 
     // ---- Messages
@@ -173,10 +173,10 @@ public record ControlEndpoints(
     private Object traffic(ServerRequest request) {
         var given = Parameters.ofBody(request, "perSecond", "size");
         int perSecond = given.number("perSecond", DEFAULT_PER_SECOND, 0, Traffic.MAXIMUM_PER_SECOND);
-        var wish = new Traffic.Wish(perSecond, ChallengeEndpoints.size(given));
+        var options = new Traffic.Options(perSecond, ChallengeEndpoints.size(given));
         if (perSecond > 0) cluster.observer().requireRunning();
-        cluster.evidence().traffic().set(wish);
-        return wish;
+        cluster.evidence().traffic().set(options);
+        return options;
     }
 
     // ---- Clusters of their own
@@ -186,10 +186,10 @@ public record ControlEndpoints(
         var modes = given.texts("modes", List.of("single", "async", "sync", "dledger")).stream()
                 .map(mode -> ClusterMode.parse(mode).word())
                 .toList();
-        var wish = ChallengeEndpoints.comparison(modes, given);
-        return operate(request, "bench", wish.describe(), progress -> {
+        var options = ChallengeEndpoints.comparison(modes, given);
+        return operate(request, "bench", options.describe(), progress -> {
             var report = comparisons.report().toAbsolutePath().toString();
-            var result = errands.compare(wish, wish.arguments("--report", report), progress, _ -> {});
+            var result = errands.compare(options, options.arguments("--report", report), progress, _ -> {});
             comparisons.keep(new Comparisons.Kept(System.currentTimeMillis(), result));
             return result;
         });
@@ -202,8 +202,8 @@ public record ControlEndpoints(
         var bug = Arrays.stream(Bug.values())
                 .filter(one -> Integer.toString(one.number()).equals(number))
                 .findFirst()
-                .orElseThrow(
-                        () -> new LabProblem(404, "unknown bug " + number, "bugs are numbered 1 to " + Bug.values().length));
+                .orElseThrow(() ->
+                        new LabProblem(404, "unknown bug " + number, "bugs are numbered 1 to " + Bug.values().length));
         return operate(
                 request,
                 "bug-" + bug.number(),
@@ -214,7 +214,7 @@ public record ControlEndpoints(
     /// For who brings clusters without the lab: as long as the answer is read.
     private Object standStill(ServerRequest request) {
         Parameters.ofBody(request);
-        return new Followed(
+        return new StreamedOperation(
                 operations,
                 "stand-still",
                 "your nodes are stopped while another command runs its own clusters",

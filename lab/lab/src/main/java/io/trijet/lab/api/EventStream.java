@@ -50,15 +50,15 @@ public final class EventStream implements AutoCloseable {
     }
 
     /// One event, ready to be written; `id` is empty where there is nothing to resume.
-    private record Told(String event, String id, String data) {}
+    private record Encoded(String event, String id, String data) {}
 
     /// One connection, and what waits to be written to it: one state, the newest, and a bounded number of
     /// everything else. Any thread puts in and never waits; the listener's own thread takes out.
     /// `writingSinceNanos` is empty while nothing is written.
     private static final class Listener {
         private final Thread thread = Thread.currentThread();
-        private final BlockingQueue<Told> waiting;
-        private final AtomicReference<Optional<Told>> state = new AtomicReference<>(Optional.empty());
+        private final BlockingQueue<Encoded> waiting;
+        private final AtomicReference<Optional<Encoded>> state = new AtomicReference<>(Optional.empty());
         /// As many as wait, the state among them.
         private final Semaphore available = new Semaphore(0);
         volatile OptionalLong writingSinceNanos = OptionalLong.empty();
@@ -68,19 +68,19 @@ public final class EventStream implements AutoCloseable {
         }
 
         /// Takes the place of one that is not written yet.
-        void putState(Told told) {
-            if (state.getAndSet(Optional.of(told)).isEmpty()) available.release();
+        void putState(Encoded reported) {
+            if (state.getAndSet(Optional.of(reported)).isEmpty()) available.release();
         }
 
         /// False if as many wait as may: this one is not put in.
-        boolean put(Told told) {
-            if (!waiting.offer(told)) return false;
+        boolean put(Encoded reported) {
+            if (!waiting.offer(reported)) return false;
             available.release();
             return true;
         }
 
         /// The next, what happened before how it stands; empty if nothing came within `patience`.
-        Optional<Told> take(Duration patience) throws InterruptedException {
+        Optional<Encoded> take(Duration patience) throws InterruptedException {
             if (!available.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) return Optional.empty();
             var next = waiting.poll();
             return next == null ? state.getAndSet(Optional.empty()) : Optional.of(next);
@@ -101,39 +101,39 @@ public final class EventStream implements AutoCloseable {
     public void publish(State state) {
         latest = Optional.of(state);
         if (listeners.isEmpty()) return;
-        var told = told(state);
+        var reported = reported(state);
         long now = System.nanoTime();
         for (var listener : listeners) {
             var since = listener.writingSinceNanos;
             if (since.isPresent() && now - since.getAsLong() > limits.stuck().toNanos()) {
                 listener.disconnect("takes nothing");
             } else {
-                listener.putState(told);
+                listener.putState(reported);
             }
         }
     }
 
     public void publish(ClusterEvent happening) {
-        if (!listeners.isEmpty()) toAll(told(happening));
+        if (!listeners.isEmpty()) toAll(reported(happening));
     }
 
     /// Publishes an event without an id. It is delivered once, to the current listeners only.
     public void publish(String event, Object page) {
-        if (!listeners.isEmpty()) toAll(new Told(event, "", AnswerJson.text(page)));
+        if (!listeners.isEmpty()) toAll(new Encoded(event, "", AnswerJson.text(page)));
     }
 
-    private void toAll(Told told) {
+    private void toAll(Encoded reported) {
         for (var listener : listeners) {
-            if (!listener.put(told)) listener.disconnect("too slow");
+            if (!listener.put(reported)) listener.disconnect("too slow");
         }
     }
 
-    private static Told told(State state) {
-        return new Told("state", "", AnswerJson.text(state));
+    private static Encoded reported(State state) {
+        return new Encoded("state", "", AnswerJson.text(state));
     }
 
-    private static Told told(ClusterEvent happening) {
-        return new Told("happening", Long.toString(happening.id()), AnswerJson.text(happening));
+    private static Encoded reported(ClusterEvent happening) {
+        return new Encoded("happening", Long.toString(happening.id()), AnswerJson.text(happening));
     }
 
     /// How many listen now.
@@ -181,18 +181,15 @@ public final class EventStream implements AutoCloseable {
             return OptionalLong.of(Long.parseLong(given.get()));
         } catch (NumberFormatException e) {
             throw new LabProblem(
-                    400,
-                    "'" + given.get() + "' is not a valid event id",
-                    "omit Last-Event-ID to start from now",
-                    e);
+                    400, "'" + given.get() + "' is not a valid event id", "omit Last-Event-ID to start from now", e);
         }
     }
 
     /// A listener and where it is written to.
     private record Line(Listener listener, SseSink sink) {
-        void write(Told told) {
-            var event = SseEvent.builder().name(told.event()).data(told.data());
-            if (!told.id().isEmpty()) event.id(told.id());
+        void write(Encoded reported) {
+            var event = SseEvent.builder().name(reported.event()).data(reported.data());
+            if (!reported.id().isEmpty()) event.id(reported.id());
             emit(event.build());
         }
 
@@ -200,7 +197,7 @@ public final class EventStream implements AutoCloseable {
         /// has occurred yet.
         void writeFirst(Optional<State> state, long newestId) {
             var id = Long.toString(newestId);
-            if (state.isPresent()) write(new Told("state", id, AnswerJson.text(state.get())));
+            if (state.isPresent()) write(new Encoded("state", id, AnswerJson.text(state.get())));
             else emit(SseEvent.builder().comment("beat").id(id).build());
         }
 
@@ -222,11 +219,11 @@ public final class EventStream implements AutoCloseable {
             line.writeFirst(latest, eventLog.after(Long.MAX_VALUE).newestId());
             return 0;
         }
-        latest.ifPresent(state -> line.write(told(state)));
+        latest.ifPresent(state -> line.write(reported(state)));
         var missed = eventLog.after(after.getAsLong());
         if (!missed.isWhole())
-            line.write(new Told("reset", "", AnswerJson.text(Map.of("oldestId", missed.oldestId()))));
-        for (var happening : missed.happenings()) line.write(told(happening));
+            line.write(new Encoded("reset", "", AnswerJson.text(Map.of("oldestId", missed.oldestId()))));
+        for (var happening : missed.happenings()) line.write(reported(happening));
         return missed.newestId();
     }
 
@@ -234,11 +231,11 @@ public final class EventStream implements AutoCloseable {
         long beatNanos = System.nanoTime();
         while (true) {
             var left = limits.beat().minusNanos(System.nanoTime() - beatNanos);
-            var told = left.isPositive() ? line.listener().take(left) : Optional.<Told>empty();
-            if (told.isPresent()) {
-                boolean isKnown =
-                        !told.get().id().isEmpty() && Long.parseLong(told.get().id()) <= last;
-                if (!isKnown) line.write(told.get());
+            var reported = left.isPositive() ? line.listener().take(left) : Optional.<Encoded>empty();
+            if (reported.isPresent()) {
+                boolean isKnown = !reported.get().id().isEmpty()
+                        && Long.parseLong(reported.get().id()) <= last;
+                if (!isKnown) line.write(reported.get());
             } else {
                 line.beat();
                 beatNanos = System.nanoTime();

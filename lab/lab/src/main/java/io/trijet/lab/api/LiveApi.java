@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.helidon.webserver.http.ServerRequest;
 import io.trijet.api.answer.LabAnswers.LabCluster;
 import io.trijet.api.answer.LabAnswers.LabNode;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.lab.fault.Faults;
+import io.trijet.lab.fault.ActiveFaults;
 import io.trijet.lab.http.LabProblem;
+import io.trijet.lab.http.LabRoutes;
 import io.trijet.lab.http.LabServer;
 import io.trijet.lab.http.Reply;
-import io.trijet.lab.http.Routes;
 import io.trijet.lab.operation.Comparisons;
 import io.trijet.lab.operation.Operations;
 import io.trijet.lab.watch.ClusterEvent;
@@ -35,30 +36,35 @@ public record LiveApi(
     record History(List<ClusterEvent> happenings, long oldestId, long newestId, List<Sample> samples) {}
 
     /// Active faults, and those that can be injected.
-    record FaultsPage(List<State.Fault> active, List<Faults.Choice> available) {}
+    record FaultsPage(List<State.Fault> active, List<ActiveFaults.Choice> available) {}
 
     /// Null if nothing was compared yet.
     record Compared(Comparisons.@Nullable Kept last) {}
 
     /// A node's part in a group.
-    record Part(@JsonUnwrapped State.Replica replica, String group) {}
+    record Part(
+            @JsonUnwrapped State.Replica replica,
+            @JsonProperty("group") String brokerName) {}
 
     /// One node: its process, its part in each group, the last lines of its log.
-    record NodePage(@JsonUnwrapped LabNode process, List<Part> groups, List<String> log) {}
+    record NodePage(
+            @JsonUnwrapped LabNode process,
+            @JsonProperty("groups") List<Part> shards,
+            List<String> log) {}
 
     private interface Table {
         String read(ServerRequest request) throws Exception;
     }
 
     @Override
-    public void register(Routes routes) {
+    public void register(LabRoutes routes) {
         get(
                 routes,
                 "/v1/cluster",
                 _ -> processes(),
                 _ -> Tables.nodes(processes().nodes()));
-        get(routes, "/v1/groups", _ -> Map.of("groups", groups()), _ -> Tables.groups(groups()));
-        get(routes, "/v1/groups/{group}", this::group, request -> Tables.groups(List.of(group(request))));
+        get(routes, "/v1/groups", _ -> Map.of("groups", shards()), _ -> Tables.brokerNames(shards()));
+        get(routes, "/v1/groups/{group}", this::shard, request -> Tables.brokerNames(List.of(shard(request))));
         var challenge = cluster.challenge();
         get(routes, "/v1/replication", _ -> challenge.syncProgress(), _ -> Tables.progress(challenge.syncProgress()));
         get(
@@ -80,7 +86,7 @@ public record LiveApi(
         routes.getToRun("/v1/events", false, request -> events.serve(request, watch.eventLog()));
     }
 
-    private static void get(Routes routes, String path, Routes.Action page, Table table) {
+    private static void get(LabRoutes routes, String path, LabRoutes.Action page, Table table) {
         routes.get(path, request -> {
             var format = request.query().first("format").orElse("json");
             return switch (format) {
@@ -105,17 +111,19 @@ public record LiveApi(
         return new FaultsPage(cluster.faults().active(), cluster.faults().choices());
     }
 
-    private List<State.Group> groups() {
-        return watch.state().groups();
+    private List<State.Shard> shards() {
+        return watch.state().shards();
     }
 
-    private State.Group group(ServerRequest request) {
+    private State.Shard shard(ServerRequest request) {
         var name = request.path().pathParameters().get("group");
-        return groups().stream()
-                .filter(group -> group.group().equals(name))
+        return shards().stream()
+                .filter(shard -> shard.brokerName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> LabProblem.missing(
-                        "group", name, groups().stream().map(State.Group::group).toList()));
+                        "group",
+                        name,
+                        shards().stream().map(State.Shard::brokerName).toList()));
     }
 
     /// As its process is now.
@@ -129,9 +137,9 @@ public record LiveApi(
     private NodePage node(ServerRequest request) throws IOException {
         var plan = cluster.supervisor().node(request.path().pathParameters().get("node"));
         var parts = new ArrayList<Part>();
-        for (var group : groups())
-            for (var row : group.replicas())
-                if (row.node().equals(plan.name())) parts.add(new Part(row, group.group()));
+        for (var shard : shards())
+            for (var row : shard.replicas())
+                if (row.node().equals(plan.name())) parts.add(new Part(row, shard.brokerName()));
         var log = plan.lastLogLines(LOG_BYTES);
         return new NodePage(node(plan), parts, log.subList(Math.max(0, log.size() - LOG_LINES), log.size()));
     }

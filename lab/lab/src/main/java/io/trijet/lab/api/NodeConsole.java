@@ -6,9 +6,9 @@ import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.lab.cluster.Supervisor;
 import io.trijet.lab.http.LabProblem;
+import io.trijet.lab.http.LabRoutes;
 import io.trijet.lab.http.LabServer;
 import io.trijet.lab.http.Parameters;
-import io.trijet.lab.http.Routes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +32,7 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
             "quota", List.of("who", "limits"));
 
     @Override
-    public void register(Routes routes) {
+    public void register(LabRoutes routes) {
         routes.get(PATH + "{name}", this::read);
         CHANGES.forEach((name, fields) -> routes.post(
                 PATH + name,
@@ -42,7 +42,7 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
                                 .given())));
     }
 
-    private JsonNode read(ServerRequest request) throws NodeApiClient.Refused, InterruptedException {
+    private JsonNode read(ServerRequest request) throws NodeApiClient.Rejected, InterruptedException {
         var query = request.query().rawValue();
         return asked(PATH + request.path().pathParameters().get("name") + (query.isEmpty() ? "" : "?" + query))
                 .answer();
@@ -51,7 +51,7 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
     private record Asked(NodePlan node, JsonNode answer) {}
 
     /// One that does not answer is followed by the next.
-    private Asked asked(String path) throws NodeApiClient.Refused, InterruptedException {
+    private Asked asked(String path) throws NodeApiClient.Rejected, InterruptedException {
         for (var node : supervisor.running()) {
             try {
                 return new Asked(node, http.get(node, path, QUICK));
@@ -59,11 +59,12 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
                 // It may hang, or have died just now.
             }
         }
-        throw new LabProblem(503, "no node is responding", "start one with ./trijet up, or with the buttons on the Overview page");
+        throw new LabProblem(
+                503, "no node is responding", "start one with ./trijet up, or with the buttons on the Overview page");
     }
 
     /// Only one node is given it: if the answer is lost, what became of it is not known.
-    private JsonNode change(String name, Object body) throws NodeApiClient.Refused, InterruptedException {
+    private JsonNode change(String name, Object body) throws NodeApiClient.Rejected, InterruptedException {
         var node = asked(PATH + "access").node();
         try {
             return http.post(node, PATH + name, body, LONG);

@@ -4,9 +4,9 @@ package io.trijet.lab.api;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Status;
 import io.trijet.http.PageFiles;
+import io.trijet.lab.http.LabRoutes;
 import io.trijet.lab.http.LabServer;
 import io.trijet.lab.http.Reply;
-import io.trijet.lab.http.Routes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -29,7 +29,7 @@ public record Page(String url) implements LabServer.Endpoints {
             "bug?n=1");
 
     @Override
-    public void register(Routes routes) {
+    public void register(LabRoutes routes) {
         routes.get("/", request -> {
             boolean isBrowser =
                     request.headers().first(HeaderNames.ACCEPT).orElse("").contains("text/html");
@@ -47,7 +47,7 @@ public record Page(String url) implements LabServer.Endpoints {
         return response -> PageFiles.send(response, "no-store", "text/plain; charset=utf-8", bytes);
     }
 
-    private String list(Routes routes) {
+    private String list(LabRoutes routes) {
         var text = new StringBuilder("Level 14, all by GET:\n");
         for (var name : LEVEL_14)
             text.append(url + ChallengeEndpoints.PREFIX + name).append('\n');

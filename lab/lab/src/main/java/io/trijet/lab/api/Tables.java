@@ -34,15 +34,15 @@ final class Tables {
         return table.toString();
     }
 
-    static String groups(List<State.Group> groups) {
+    static String brokerNames(List<State.Shard> shards) {
         var table = new TextTable(
                 "GROUP", "LEADER", "TERM", "NODE", "ROLE", "END", "FLUSHED", "SAFE", "LAG", "IN SYNC", "AGE MS");
-        for (var group : groups) {
-            for (var row : group.replicas()) {
+        for (var shard : shards) {
+            for (var row : shard.replicas()) {
                 table.row(
-                        group.group(),
-                        group.leader(),
-                        group.term(),
+                        shard.brokerName(),
+                        shard.leader(),
+                        shard.term(),
                         row.node(),
                         row.role().isEmpty() ? "-" : row.role(),
                         row.end(),
@@ -58,10 +58,10 @@ final class Tables {
 
     static String node(LiveApi.NodePage page) {
         var table = new TextTable("GROUP", "ROLE", "TERM", "END", "SAFE", "LAG", "IN SYNC", "AGE MS");
-        for (var part : page.groups()) {
+        for (var part : page.shards()) {
             var row = part.replica();
             table.row(
-                    part.group(),
+                    part.brokerName(),
                     row.role().isEmpty() ? "-" : row.role(),
                     row.term(),
                     row.end(),
@@ -76,12 +76,12 @@ final class Tables {
 
     static String progress(Answers.Progress progress) {
         var table = new TextTable("GROUP", "LEADER", "SAFE", "NODE", "ROLE", "END", "FLUSHED", "LAG", "IN SYNC");
-        for (var group : progress.groups()) {
-            for (var row : group.replicas()) {
+        for (var shard : progress.shards()) {
+            for (var row : shard.replicas()) {
                 table.row(
-                        group.group(),
-                        group.leader(),
-                        group.safeEnd(),
+                        shard.brokerName(),
+                        shard.leader(),
+                        shard.safeEnd(),
                         row.node(),
                         row.role(),
                         row.end().orElse(0L),

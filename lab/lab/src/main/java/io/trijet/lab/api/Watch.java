@@ -11,9 +11,9 @@ import io.trijet.lab.watch.ClusterView;
 import io.trijet.lab.watch.EventLog;
 import io.trijet.lab.watch.EventRule;
 import io.trijet.lab.watch.Failover;
-import io.trijet.lab.watch.GroupRule;
 import io.trijet.lab.watch.Samples;
 import io.trijet.lab.watch.Samples.Sample;
+import io.trijet.lab.watch.ShardRule;
 import io.trijet.lab.watch.State;
 import io.trijet.lab.watch.VerdictRule;
 import java.time.Duration;
@@ -116,7 +116,7 @@ public final class Watch implements AutoCloseable {
                 sends.failed(),
                 sends.p50Millis().orElse(null),
                 sends.p99Millis().orElse(null),
-                Samples.groups(GroupRule.groups(snapshot)));
+                Samples.shards(ShardRule.shards(snapshot)));
     }
 
     static List<Draft> happenings(SendMeter.Look sends, long nowMillis) {
@@ -133,18 +133,18 @@ public final class Watch implements AutoCloseable {
     }
 
     private Picture picture(ClusterSnapshot snapshot) {
-        var groups = GroupRule.groups(snapshot);
+        var shards = ShardRule.shards(snapshot);
         var faults = cluster.faults().active();
         var failover = cluster.observer().failovers().latest();
         var standStill = cluster.supervisor().standStill();
         var besides = new VerdictRule.Besides(
                 faults, failover.map(last -> lastSwitch(snapshot.atMillis(), last)), standStill, samples.last());
-        var verdict = VerdictRule.verdict(snapshot, groups, besides);
+        var verdict = VerdictRule.verdict(snapshot, shards, besides);
         var state = new State(
                 snapshot.atMillis(),
                 snapshot.plan().map(plan -> plan.mode().word()).orElse(null),
                 verdict,
-                groups,
+                shards,
                 snapshot.nodes().stream().map(node -> node(snapshot, node)).toList(),
                 samples.last().orElse(null),
                 faults,

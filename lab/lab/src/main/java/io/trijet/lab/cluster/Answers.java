@@ -2,8 +2,9 @@
 package io.trijet.lab.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.api.answer.NodeAccount.ReplicaAccount;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.trijet.api.answer.ReplicationReport.ReplicaReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.lab.watch.ClusterView;
 import io.trijet.lab.watch.ClusterView.NodeView;
@@ -35,43 +36,44 @@ public final class Answers {
     public record MasterStopped(String stopped, Supervisor.How how, long pid, String next) {}
 
     /// `elapsedMillis`: as the lab saw it, question and answer included.
-    public record Transferred(String group, String from, String leader, long term, long elapsedMillis) {}
+    public record Transferred(
+            @JsonProperty("group") String brokerName, String from, String leader, long term, long elapsedMillis) {}
 
-    public record Progress(List<GroupProgress> groups) {}
+    public record Progress(@JsonProperty("groups") List<ShardProgress> shards) {}
 
     /// `leader` is null while nobody leads; positions are bytes of the log.
-    public record GroupProgress(
-            String group,
+    public record ShardProgress(
+            @JsonProperty("group") String brokerName,
             String mode,
             @Nullable String leader,
             long end,
             long safeEnd,
 
             @JsonIncludeProperties({"node", "role", "end", "flushed", "lagBytes", "inSync"})
-            List<ReplicaAccount> replicas) {
-        public static GroupProgress of(ClusterView view, String group) {
-            var account = view.account(group);
-            return new GroupProgress(
-                    group,
+            List<ReplicaReport> replicas) {
+        public static ShardProgress of(ClusterView view, String brokerName) {
+            var account = view.account(brokerName);
+            return new ShardProgress(
+                    brokerName,
                     view.mode().word(),
-                    view.leader(group).map(NodeView::name).orElse(null),
-                    account.map(GroupAccount::end).orElse(0L),
-                    account.map(GroupAccount::safeEnd).orElse(0L),
-                    view.replicas(group));
+                    view.leader(brokerName).map(NodeView::name).orElse(null),
+                    account.map(ShardReport::end).orElse(0L),
+                    account.map(ShardReport::safeEnd).orElse(0L),
+                    view.replicas(brokerName));
         }
     }
 
     /// `lastFailover` is null while there was none.
     public record Status(
-            List<ShardStatus> groups,
+            @JsonProperty("groups") List<ShardStatus> shards,
             boolean automaticFailover,
             @Nullable Failover lastFailover,
             List<Failover> history,
             String howToSwitch) {
         public static Status of(ClusterView view, Failovers failovers) {
             return new Status(
-                    view.groups().stream()
-                            .map(group -> ShardStatus.of(view, group))
+                    view.brokerNames().stream()
+                            .map(brokerName -> ShardStatus.of(view, brokerName))
                             .toList(),
                     view.mode().electsLeaders(),
                     failovers.latest().orElse(null),
@@ -82,41 +84,45 @@ public final class Answers {
         public static String howToSwitch(ClusterView view) {
             if (view.mode().electsLeaders()) {
                 return view.hasMajority()
-                        ? "Nothing to do: the running nodes elect a new master automatically," + " see leaderStatus. To choose the master: ./trijet leader transfer --to NODE," + " or curl .../challenge/level14/transfer?node=NODE."
+                        ? "Nothing to do: the running nodes elect a new master automatically,"
+                                + " see leaderStatus. To choose the master: ./trijet leader transfer --to NODE,"
+                                + " or curl .../challenge/level14/transfer?node=NODE."
                         : "Too few nodes are running to elect a master: start more with startSlave.";
             }
             if (view.mode() == ClusterMode.SINGLE) {
                 return "Mode single has no failover: restart the node with startMaster.";
             }
-            return "Failover is manual in mode " + view.mode().word() + ": ./trijet promote NODE, or curl .../challenge/level14/promote?node=NODE." + " A former master becomes a slave when it is restarted.";
+            return "Failover is manual in mode " + view.mode().word()
+                    + ": ./trijet promote NODE, or curl .../challenge/level14/promote?node=NODE."
+                    + " A former master becomes a slave when it is restarted.";
         }
     }
 
     public record ShardStatus(
-            String group,
+            @JsonProperty("group") String brokerName,
             String mode,
             long term,
             @Nullable String leader,
             boolean automaticFailover,
             List<ReplicaStatus> replicas) {
-        public static ShardStatus of(ClusterView view, String group) {
-            long term = view.account(group).map(GroupAccount::term).orElse(0L);
+        public static ShardStatus of(ClusterView view, String brokerName) {
+            long term = view.account(brokerName).map(ShardReport::term).orElse(0L);
             var replicas = new ArrayList<ReplicaStatus>();
-            for (var node : view.nodes()) replicas.add(ReplicaStatus.of(node, group));
-            var leader = view.leader(group).map(NodeView::name).orElse(null);
+            for (var node : view.nodes()) replicas.add(ReplicaStatus.of(node, brokerName));
+            var leader = view.leader(brokerName).map(NodeView::name).orElse(null);
             boolean isAutomatic = view.mode().electsLeaders();
-            return new ShardStatus(group, view.mode().word(), term, leader, isAutomatic, replicas);
+            return new ShardStatus(brokerName, view.mode().word(), term, leader, isAutomatic, replicas);
         }
     }
 
     /// `role` is empty and `state` says why when the node itself cannot be asked.
     public record ReplicaStatus(String node, String role, String state) {
-        private static ReplicaStatus of(NodeView node, String group) {
-            var own = node.group(group);
+        private static ReplicaStatus of(NodeView node, String brokerName) {
+            var own = node.shard(brokerName);
             boolean isSilent = node.isRunning() && own.isEmpty();
             return new ReplicaStatus(
                     node.name(),
-                    own.map(GroupAccount::role).orElse(""),
+                    own.map(ShardReport::role).orElse(""),
                     isSilent ? "running, but not responding" : node.process());
         }
     }

@@ -2,7 +2,7 @@
 package io.trijet.lab.cluster;
 
 import io.trijet.api.answer.LabAnswers.LabPromotion;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.api.answer.Verification;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterMode;
@@ -10,10 +10,10 @@ import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.lab.cluster.Answers.GroupProgress;
 import io.trijet.lab.cluster.Answers.MasterStarted;
 import io.trijet.lab.cluster.Answers.MasterStopped;
 import io.trijet.lab.cluster.Answers.Progress;
+import io.trijet.lab.cluster.Answers.ShardProgress;
 import io.trijet.lab.cluster.Answers.SlavesStarted;
 import io.trijet.lab.cluster.Answers.Status;
 import io.trijet.lab.cluster.Answers.Transferred;
@@ -90,7 +90,8 @@ public final class Challenge {
     private List<NodePlan> master(NodePlan master) {
         if (supervisor.state(master).isRunning()) {
             throw LabProblem.conflict(
-                    master.name() + " is running but is not the leader", "promote a running node to master: promote?node=NODE");
+                    master.name() + " is running but is not the leader",
+                    "promote a running node to master: promote?node=NODE");
         }
         return List.of(master);
     }
@@ -124,7 +125,9 @@ public final class Challenge {
         if (plan.mode().electsLeaders()) {
             if (!leads) return "leaderStatus: an election may take a second; if there is still no leader, startSlave";
             return started.size() > 1
-                    ? "startSlave, then sendMessage. " + String.join(" and ", started) + " were started together: an election needs a majority of the " + plan.nodes().size() + " nodes"
+                    ? "startSlave, then sendMessage. " + String.join(" and ", started)
+                            + " were started together: an election needs a majority of the "
+                            + plan.nodes().size() + " nodes"
                     : "startSlave, then sendMessage";
         }
         if (!leads) return "startSlave: a restarted master becomes the leader once every slave has confirmed its term";
@@ -136,11 +139,12 @@ public final class Challenge {
         throw LabProblem.conflict(
                 "this cluster runs in mode " + plan.mode().word() + ", not "
                         + wanted.get().word(),
-                "omit mode, or stop the lab and start a new cluster with ./trijet up --mode " + wanted.get().word() + " --fresh (which discards this cluster's data)");
+                "omit mode, or stop the lab and start a new cluster with ./trijet up --mode "
+                        + wanted.get().word() + " --fresh (which discards this cluster's data)");
     }
 
     /// Starts slaves that are not running, as many as asked.
-    public SlavesStarted startSlave(int most) throws ClusterException, InterruptedException {
+    public SlavesStarted startSlave(int max) throws ClusterException, InterruptedException {
         var view = observer.requireStarted();
         if (view.mode() == ClusterMode.SINGLE) {
             throw LabProblem.conflict("mode single has no slaves", "start a cluster with ./trijet up");
@@ -154,7 +158,7 @@ public final class Challenge {
                 .filter(state -> !state.isRunning())
                 .map(NodeView::plan)
                 .filter(node -> master.isEmpty() || !master.get().equals(node.name()))
-                .limit(most)
+                .limit(max)
                 .toList();
         supervisor.start(missing);
         if (observer.leaderWithin(LEADS_SOON).isPresent()) observer.awaitSettled();
@@ -181,19 +185,20 @@ public final class Challenge {
             throw LabProblem.conflict("node " + node.name() + " is not running", "start it first");
         }
         answer(node, () -> http.post(node, "/v1/drain", Map.of(), DRAINS_WITHIN));
-        var text = " is drained: it is not a leader, does not vote and" + " does not count toward a quorum until it is restarted.";
+        var text = " is drained: it is not a leader, does not vote and"
+                + " does not count toward a quorum until it is restarted.";
         eventLog.add(Draft.ofNode(System.currentTimeMillis(), Kind.DRAINED, node.name(), node.name() + text));
     }
 
-    private interface Question<T> {
-        T ask() throws IOException, NodeApiClient.Refused, InterruptedException;
+    private interface Query<T> {
+        T ask() throws IOException, NodeApiClient.Rejected, InterruptedException;
     }
 
     /// Passes a node's rejection on with the node's own message.
-    private static <T> T answer(NodePlan node, Question<T> question) throws InterruptedException {
+    private static <T> T answer(NodePlan node, Query<T> query) throws InterruptedException {
         try {
-            return question.ask();
-        } catch (NodeApiClient.Refused e) {
+            return query.ask();
+        } catch (NodeApiClient.Rejected e) {
             throw new LabProblem(e.status(), e.detail(), e.hint(), e);
         } catch (IOException e) {
             throw new LabProblem(
@@ -203,8 +208,8 @@ public final class Challenge {
 
     public Progress syncProgress() throws InterruptedException {
         var view = observer.requireStarted();
-        return new Progress(view.groups().stream()
-                .map(group -> GroupProgress.of(view, group))
+        return new Progress(view.brokerNames().stream()
+                .map(brokerName -> ShardProgress.of(view, brokerName))
                 .toList());
     }
 
@@ -228,41 +233,42 @@ public final class Challenge {
     }
 
     /// Makes a node the master.
-    public LabPromotion promote(String node, String group, boolean acceptDataLoss) throws InterruptedException {
+    public LabPromotion promote(String node, String brokerName, boolean acceptDataLoss) throws InterruptedException {
         var view = observer.requireStarted();
         var target = supervisor.node(node);
         if (view.mode().electsLeaders()) {
             throw LabProblem.conflict(
                     "promote does not apply in mode raft: the nodes elect their master automatically",
-                    "to choose the master, transfer leadership: ./trijet leader transfer --broker-name " + group + " --to " + node + ", or transfer?node=" + node);
+                    "to choose the master, transfer leadership: ./trijet leader transfer --broker-name " + brokerName
+                            + " --to " + node + ", or transfer?node=" + node);
         }
         if (!supervisor.state(target).isRunning()) {
             throw LabProblem.conflict("node " + node + " is not running", "start it first with startSlave");
         }
-        var answer = answer(target, () -> http.promote(target, group, acceptDataLoss, PROMOTES_WITHIN));
+        var answer = answer(target, () -> http.promote(target, brokerName, acceptDataLoss, PROMOTES_WITHIN));
         observer.promoted(node);
-        var part = new Part(group, node, answer.term());
-        failovers.handedOver(group, part.term());
-        happened(Kind.PROMOTED, part, node + " was manually promoted to leader of " + group + ".");
+        var part = new Part(brokerName, node, answer.term());
+        failovers.handedOver(brokerName, part.term());
+        happened(Kind.PROMOTED, part, node + " was manually promoted to leader of " + brokerName + ".");
         observer.awaitSettled();
-        return new LabPromotion(node, group, Optional.of(answer));
+        return new LabPromotion(node, brokerName, Optional.of(answer));
     }
 
     /// Hands a group's lead to another node, as only mode raft can. A no-op if it leads already.
-    public Transferred transfer(String to, Optional<String> group) throws InterruptedException {
+    public Transferred transfer(String to, Optional<String> brokerName) throws InterruptedException {
         var view = observer.requireStarted();
         var target = supervisor.node(to);
         if (!view.mode().electsLeaders()) {
             throw LabProblem.conflict(
                     "mode " + view.mode().word() + " does not support leadership transfer", "use promote?node=" + to);
         }
-        var name = group.orElse(view.plan().firstGroup());
+        var name = brokerName.orElse(view.plan().firstBrokerName());
         var leader = view.leader(name)
                 .map(NodeView::plan)
                 .orElseThrow(() -> LabProblem.conflict("no leader for " + name, "check leaderStatus"));
         if (leader.equals(target)) {
             return new Transferred(
-                    name, to, to, view.account(name).map(GroupAccount::term).orElse(0L), 0);
+                    name, to, to, view.account(name).map(ShardReport::term).orElse(0L), 0);
         }
         long began = System.nanoTime();
         var answer = answer(leader, () -> http.transfer(leader, name, target.name(), PROMOTES_WITHIN));
@@ -295,7 +301,7 @@ public final class Challenge {
     }
 
     private void happened(Kind kind, Part part, String text) {
-        eventLog.add(Draft.inGroup(System.currentTimeMillis(), kind, part, text));
+        eventLog.add(Draft.inShard(System.currentTimeMillis(), kind, part, text));
     }
 
     private long pid(NodePlan node) {

@@ -38,7 +38,7 @@ public final class ClusterGrowth {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterGrowth.class);
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(300);
-    private static final int REFUSALS = 3;
+    private static final int REJECTIONS = 3;
 
     private final Supervisor supervisor;
     private final NodeProcesses processes;
@@ -70,11 +70,12 @@ public final class ClusterGrowth {
     /// waiting stops nothing.
     public Grown add(int count, Work.Progress progress) throws ClusterException, InterruptedException {
         if (!isGrowing.compareAndSet(false, true))
-            throw LabProblem.conflict("nodes are already being added", "wait until they are voters; see GET /v1/operations");
+            throw LabProblem.conflict(
+                    "nodes are already being added", "wait until they are voters; see GET /v1/operations");
         try {
             var coming = supervisor.whileHolding(() -> begin(count));
             var names = coming.stream().map(NodePlan::name).toList();
-            progress.tell(String.join(", ", names) + " start");
+            progress.report(String.join(", ", names) + " start");
             await(asking(coming));
             var voters = awaitVotes(names, progress);
             supervisor.starts(Patience.usual()).untilServing(coming);
@@ -109,7 +110,8 @@ public final class ClusterGrowth {
         if (!plan.mode().electsLeaders())
             throw LabProblem.conflict(
                     "nodes cannot be added to a cluster in mode " + plan.mode().word(),
-                    "adding nodes requires mode raft: ./trijet up --mode" + " raft --fresh, which discards this cluster's data");
+                    "adding nodes requires mode raft: ./trijet up --mode"
+                            + " raft --fresh, which discards this cluster's data");
         int size = plan.nodes().size();
         if (size + count > ClusterPlan.MAXIMUM_NODES)
             throw LabProblem.conflict(
@@ -148,7 +150,7 @@ public final class ClusterGrowth {
             try {
                 ask(coming);
                 return true;
-            } catch (NodeApiClient.Refused e) {
+            } catch (NodeApiClient.Rejected e) {
                 LOG.warn("nodes not added nodes={} reason=\"{}\"", coming.size(), e.detail());
                 if (!giveUp(supervisor.states().size() - coming.size())) return true;
                 throw new LabProblem(e.status(), e.detail(), e.hint(), e);
@@ -168,16 +170,16 @@ public final class ClusterGrowth {
 
     /// Retries until a member responds, however long there is no leader. The request is idempotent. A rejection
     /// counts only when it is repeated: the first may just be a timeout of a leader that admitted the nodes anyway.
-    private void ask(List<NodePlan> coming) throws ClusterException, InterruptedException, NodeApiClient.Refused {
-        int refusals = 0;
+    private void ask(List<NodePlan> coming) throws ClusterException, InterruptedException, NodeApiClient.Rejected {
+        int rejections = 0;
         while (true) {
             supervisor.requireOpen();
             for (var member : supervisor.running()) {
                 var known = coming.contains(member) ? Optional.<ClusterVoters>empty() : voters(member);
                 try {
                     if (known.isPresent() && ask(member, known.get(), coming)) return;
-                } catch (NodeApiClient.Refused e) {
-                    if (++refusals == REFUSALS) throw e;
+                } catch (NodeApiClient.Rejected e) {
+                    if (++rejections == REJECTIONS) throw e;
                 }
             }
             Thread.sleep(POLL);
@@ -185,7 +187,7 @@ public final class ClusterGrowth {
     }
 
     private boolean ask(NodePlan member, ClusterVoters known, List<NodePlan> coming)
-            throws InterruptedException, NodeApiClient.Refused {
+            throws InterruptedException, NodeApiClient.Rejected {
         var unknown = coming.stream()
                 .filter(node -> !known.members().contains(node.name()))
                 .toList();
@@ -195,8 +197,8 @@ public final class ClusterGrowth {
         try {
             var addresses = new TreeSet<String>();
             for (var node : unknown) addresses.add(node.name() + "@" + ways.addressForAll(node, processes));
-            var wish = Map.of("nodes", wanted, "coming", String.join(",", addresses));
-            processes.http().post(member, "/v1/voters", wish, ANSWERS_WITHIN);
+            var request = Map.of("nodes", wanted, "coming", String.join(",", addresses));
+            processes.http().post(member, "/v1/voters", request, ANSWERS_WITHIN);
             return true;
         } catch (IOException e) {
             LOG.info("no response to the request to add nodes node={} reason={}", member.name(), e.getMessage());
@@ -209,7 +211,7 @@ public final class ClusterGrowth {
         try {
             return Optional.of(
                     AnswerJson.read(processes.http().get(member, "/v1/voters", ANSWERS_WITHIN), ClusterVoters.class));
-        } catch (IOException | NodeApiClient.Refused e) {
+        } catch (IOException | NodeApiClient.Rejected e) {
             return Optional.empty();
         }
     }
@@ -219,25 +221,25 @@ public final class ClusterGrowth {
             throws ClusterException, InterruptedException {
         var percent = new AtomicInteger();
         progress.measuredBy(percent::get);
-        var told = "";
+        var reported = "";
         while (true) {
             supervisor.requireOpen();
             for (var member : supervisor.running()) {
                 var now = voters(member).filter(known -> known.wanted().containsAll(coming));
                 if (now.isEmpty()) continue;
                 if (now.get().areAllSettled()) return now.get().wanted();
-                var groups = now.get().groups();
-                var missing = groups.stream()
-                        .filter(group -> !group.hasWantedVoters())
-                        .map(ClusterVoters.Group::group)
+                var shards = now.get().shards();
+                var missing = shards.stream()
+                        .filter(shard -> !shard.hasWantedVoters())
+                        .map(ClusterVoters.Shard::brokerName)
                         .collect(Collectors.joining(", "));
-                long settled = groups.stream()
-                        .filter(ClusterVoters.Group::hasWantedVoters)
+                long settled = shards.stream()
+                        .filter(ClusterVoters.Shard::hasWantedVoters)
                         .count();
-                percent.set((int) (settled * 100 / groups.size()));
+                percent.set((int) (settled * 100 / shards.size()));
                 var text = String.join(", ", coming) + " replicate all messages, then become voters for " + missing;
-                if (!text.equals(told)) progress.tell(text);
-                told = text;
+                if (!text.equals(reported)) progress.report(text);
+                reported = text;
                 break;
             }
             Thread.sleep(POLL);

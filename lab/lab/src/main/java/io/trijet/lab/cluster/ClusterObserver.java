@@ -18,8 +18,8 @@ import java.util.Optional;
 /// Queries the supervised nodes for their roles, and waits until leadership is settled. Every observation is also
 /// passed to `Failovers`. Thread-safe.
 public final class ClusterObserver {
-    private static final String START_ONE =
-            "start one with startMaster, or all with ./trijet up;" + " if they are just starting, retry in a few seconds";
+    private static final String START_ONE = "start one with startMaster, or all with ./trijet up;"
+            + " if they are just starting, retry in a few seconds";
 
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(15);
     private static final Duration STANDSTILL = Duration.ofSeconds(30);
@@ -92,21 +92,21 @@ public final class ClusterObserver {
 
     private ClusterView look(ClusterPlan plan, Duration patience) throws InterruptedException {
         var states = supervisor.states();
-        var told = http.replication(
+        var reported = http.replication(
                 states.stream().filter(NodeView::isRunning).map(NodeView::plan).toList(), patience);
         var nodes = states.stream()
                 .map(node -> new NodeView(
-                        node.plan(), node.process(), node.pid(), Optional.ofNullable(told.get(node.plan()))))
+                        node.plan(), node.process(), node.pid(), Optional.ofNullable(reported.get(node.plan()))))
                 .toList();
         var view = new ClusterView(System.currentTimeMillis(), plan, nodes);
         leader(view).ifPresent(leader -> lastLeader = Optional.of(leader.name()));
-        for (var group : view.groups()) failovers.observe(group, view.accounts(group));
+        for (var brokerName : view.brokerNames()) failovers.observe(brokerName, view.accounts(brokerName));
         return view;
     }
 
     /// Who leads the first group.
     static Optional<NodePlan> leader(ClusterView view) {
-        return view.leader(view.plan().firstGroup()).map(NodeView::plan);
+        return view.leader(view.plan().firstBrokerName()).map(NodeView::plan);
     }
 
     // ---- Waiting, never for ever
@@ -119,7 +119,8 @@ public final class ClusterObserver {
         return firstLeaderWithin(LEADS_WITHIN)
                 .orElseThrow(() -> new ClusterException(
                         "no leader after " + LEADS_WITHIN.toSeconds() + " s",
-                        "check ./trijet status; start the other nodes (startSlave) or," + " in a mode without elections, promote a running node (promote?node=NODE)"));
+                        "check ./trijet status; start the other nodes (startSlave) or,"
+                                + " in a mode without elections, promote a running node (promote?node=NODE)"));
     }
 
     /// After a start, before which nobody led. Settles once there is a leader: who led meanwhile is no switch.

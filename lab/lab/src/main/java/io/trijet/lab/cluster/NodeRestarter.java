@@ -62,16 +62,14 @@ final class NodeRestarter {
             Thread.currentThread().interrupt();
         } catch (ClusterException e) {
             LOG.error(
-                    "node restart failed node={} reason=\"{}\"",
-                    process.plan().name(),
-                    e.getMessage());
+                    "node restart failed node={} reason=\"{}\"", process.plan().name(), e.getMessage());
         }
     }
 
     private void died(NodeProcess process, long livedNanos) throws ClusterException, InterruptedException {
         var node = process.plan();
         int code = process.exitCode();
-        tell(node, code, process.wasPutDown());
+        report(node, code, process.wasPutDown());
         LOG.error(
                 "node exited unexpectedly node={} code={} hung={} log={}",
                 node.name(),
@@ -85,7 +83,7 @@ final class NodeRestarter {
         successor.startAgain(process);
     }
 
-    private void tell(NodePlan node, int code, boolean wasHung) {
+    private void report(NodePlan node, int code, boolean wasHung) {
         var how = wasHung ? "stopped responding and was killed by the watchdog" : "died";
         memory.failovers().fault(node.name(), how, System.currentTimeMillis());
         memory.happened(Kind.CRASHED, node, wasHung ? how + "." : "exited unexpectedly with code " + code + ".");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.cluster;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterPlan;
@@ -84,7 +84,8 @@ public final class Supervisor {
         standStill.ifPresent(why -> {
             throw LabProblem.conflict(
                     "the nodes are stopped because " + why,
-                    "wait for the operation to finish, or cancel it:" + " GET /v1/operations lists it, DELETE /v1/operations/{id} cancels it");
+                    "wait for the operation to finish, or cancel it:"
+                            + " GET /v1/operations lists it, DELETE /v1/operations/{id} cancels it");
         });
     }
 
@@ -123,7 +124,7 @@ public final class Supervisor {
         var before = plan.orElseThrow();
         var shape = before.shape();
         var wanted = ClusterPlan.of(
-                new ClusterShape(shape.mode(), nodes, shape.groups(), shape.flush()), directory.path(), ports);
+                new ClusterShape(shape.mode(), nodes, shape.shardCount(), shape.flush()), directory.path(), ports);
         for (var node : wanted.nodes()) if (before.node(node.name()).isEmpty()) FreePorts.requireFree(node);
         directory.resize(wanted, processes.command());
         plan = Optional.of(wanted);
@@ -164,7 +165,7 @@ public final class Supervisor {
         var state = known.map(NodeProcess::state).orElse(NodeProcess.State.STOPPED);
         if (state == NodeProcess.State.RUNNING) {
             // As it says itself. One that does not answer is not known to be drained.
-            if (processes.replication(node).filter(NodeAccount::drained).isEmpty()) return false;
+            if (processes.replication(node).filter(ReplicationReport::drained).isEmpty()) return false;
             stop(node, How.GRACEFUL);
             FreePorts.awaitFree(node, LEAVES);
         }
@@ -215,7 +216,9 @@ public final class Supervisor {
                 }
                 case PAUSE -> {
                     memory.happened(
-                            Kind.PAUSED, node, "was paused (SIGSTOP): its connections stay open, but it does not respond.");
+                            Kind.PAUSED,
+                            node,
+                            "was paused (SIGSTOP): its connections stay open, but it does not respond.");
                     process.pause();
                 }
                 case GRACEFUL -> {
@@ -281,10 +284,7 @@ public final class Supervisor {
         try {
             process.askToStop();
         } catch (ClusterException e) {
-            LOG.warn(
-                    "shutdown request failed node={} reason={}",
-                    process.plan().name(),
-                    e.getMessage());
+            LOG.warn("shutdown request failed node={} reason={}", process.plan().name(), e.getMessage());
         }
     }
 

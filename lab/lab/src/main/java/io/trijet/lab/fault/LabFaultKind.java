@@ -32,7 +32,8 @@ enum LabFaultKind {
             Parameter.MILLIS),
     LOSS(
             Place.NETWORK,
-            "Loss: TCP does not drop data, so the connection breaks" + " on this percentage of chunks (at most 64 KiB each)",
+            "Loss: TCP does not drop data, so the connection breaks"
+                    + " on this percentage of chunks (at most 64 KiB each)",
             "the sending node",
             Parameter.ANY_PEER,
             Parameter.PERCENT),
@@ -44,7 +45,8 @@ enum LabFaultKind {
             Parameter.MILLIS),
     FULL_DISK(
             Place.DISK,
-            "Full disk: the node restarts on a small file system," + " which is then filled; it restarts again when healed",
+            "Full disk: the node restarts on a small file system,"
+                    + " which is then filled; it restarts again when healed",
             "the node with the full disk");
 
     private final Place place;
@@ -65,7 +67,7 @@ enum LabFaultKind {
         NONE("", ""),
         PEER("peer", "the receiving node"),
         ANY_PEER("peer", "the receiving node; default: all others"),
-        MILLIS("millis", "1 to " + FaultWish.LONGEST_MILLIS),
+        MILLIS("millis", "1 to " + FaultRequest.LONGEST_MILLIS),
         PERCENT("percent", "1 to 100");
 
         private final String field;
@@ -107,7 +109,8 @@ enum LabFaultKind {
     static LabFaultKind parse(String word) {
         var words = Arrays.stream(values()).map(LabFaultKind::toString).toList();
         if (words.contains(word)) return values()[words.indexOf(word)];
-        throw LabProblem.badParameter("kind '" + word + "' is unknown", "kind must be one of " + String.join(", ", words));
+        throw LabProblem.badParameter(
+                "kind '" + word + "' is unknown", "kind must be one of " + String.join(", ", words));
     }
 
     /// As it stands in the JSON.

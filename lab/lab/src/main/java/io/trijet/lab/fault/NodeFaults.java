@@ -10,7 +10,7 @@ import io.trijet.harness.rounds.Polling.Call;
 import io.trijet.harness.rounds.Polling.Work;
 import io.trijet.lab.cluster.NodeDisks;
 import io.trijet.lab.cluster.Supervisor;
-import io.trijet.lab.fault.Faults.Effect;
+import io.trijet.lab.fault.ActiveFaults.Effect;
 import io.trijet.lab.http.LabProblem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import java.util.Optional;
 /// real disk, until the data is restored: when the fault is healed, when the lab closes, or when the next lab opens.
 ///
 /// `log` receives strace's own output.
-public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) implements Faults.Nodes {
+public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) implements ActiveFaults.Nodes {
     private static final Path NOWHERE = Path.of("/dev/null");
     private static final Duration HOLD_WITHIN = Duration.ofSeconds(10);
 
@@ -35,8 +35,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
             for (var node : SmallVolume.leftIn(beside)) new SmallVolume(directory.resolve(node), beside).restore();
         } catch (IOException e) {
             throw new ClusterException(
-                    "a node's data could not be restored from the small disk that it was moved to: "
-                            + e.getMessage(),
+                    "a node's data could not be restored from the small disk that it was moved to: " + e.getMessage(),
                     "no data is lost: it is in " + beside + "; restart the lab as root",
                     e);
         }
@@ -61,18 +60,18 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
     }
 
     @Override
-    public Effect inject(FaultWish wish) throws ClusterException, InterruptedException {
-        var node = supervisor.node(wish.node());
-        return switch (wish.kind()) {
+    public Effect inject(FaultRequest request) throws ClusterException, InterruptedException {
+        var node = supervisor.node(request.node());
+        return switch (request.kind()) {
             case PAUSE -> stop(node, Supervisor.How.PAUSE);
             case KILL -> stop(node, Supervisor.How.KILL);
             case WIPE -> {
                 disks.wipe(node);
                 yield new Effect(() -> false, () -> {});
             }
-            case SLOW_DISK -> slow(node, wish.millis());
+            case SLOW_DISK -> slow(node, request.millis());
             case FULL_DISK -> fill(node);
-            case CUT, ISOLATE, DELAY, LOSS -> throw new IllegalArgumentException(wish + " is not a node fault");
+            case CUT, ISOLATE, DELAY, LOSS -> throw new IllegalArgumentException(request + " is not a node fault");
         };
     }
 

@@ -2,7 +2,7 @@
 package io.trijet.lab.http;
 
 import io.trijet.http.AccessRule;
-import io.trijet.http.AccessRule.Refusal;
+import io.trijet.http.AccessRule.Rejection;
 import io.trijet.http.AccessToken;
 import io.trijet.http.RequestSource;
 import io.trijet.protocol.access.Action;
@@ -20,7 +20,7 @@ import java.util.Set;
 /// callers present the token or log in as users of the lab's cluster, who need `Get` on the cluster to read and
 /// `Update` to make changes.
 public final class LabAccess {
-    private static final Refusal HIDDEN_PAGE = new Refusal(
+    private static final Rejection HIDDEN_PAGE = new Rejection(
             403,
             "Unknown origin",
             "the browser did not identify the page that sent this request; it may be on another site",
@@ -33,7 +33,7 @@ public final class LabAccess {
     /// The cluster's users. Asked on the thread of the request.
     public interface Users {
         /// Why this user may not do this, or empty.
-        Optional<String> refusal(Credentials given, Action action);
+        Optional<String> rejection(Credentials given, Action action);
     }
 
     public LabAccess(ListenAddress entrance, Users users) {
@@ -52,33 +52,36 @@ public final class LabAccess {
         }
     }
 
-    public Optional<Refusal> refusal(Call call) {
-        var foreign = rule.refusePage(call.source()).filter(_ -> !call.opensDashboard());
+    public Optional<Rejection> rejection(Call call) {
+        var foreign = rule.rejectPage(call.source()).filter(_ -> !call.opensDashboard());
         if (foreign.isPresent()) return foreign;
         if (call.isChange() && call.source().isPageUnknown()) return Optional.of(HIDDEN_PAGE);
         if (rule.hasToken(call.authorization())) return Optional.empty();
-        if (rule.trustsPlace(call.source(), call.isLocal() && !hasToken)) return rule.refuseHost(call.source());
+        if (rule.trustsPlace(call.source(), call.isLocal() && !hasToken)) return rule.rejectHost(call.source());
         var given = Credentials.ofBasic(call.authorization());
         if (given.isEmpty()) return Optional.of(unknown());
-        return users.refusal(given.get(), call.isChange() ? Action.UPDATE : Action.GET)
+        return users.rejection(given.get(), call.isChange() ? Action.UPDATE : Action.GET)
                 .map(why -> denied(why, call.isChange()));
     }
 
     /// A user without read permission is asked for another login (401); a user with only read permission is denied
     /// (403).
-    private static Refusal denied(String why, boolean isChange) {
-        return new Refusal(
+    private static Rejection denied(String why, boolean isChange) {
+        return new Rejection(
                 isChange ? 403 : 401,
                 "Denied",
                 why,
                 "./trijet user and ./trijet acl show and change users' permissions");
     }
 
-    private Refusal unknown() {
+    private Rejection unknown() {
         if (!hasToken)
-            return new Refusal(
-                    401, "Login needed", "this lab requires a login as a user of its cluster", "curl -u USER, or log in here");
-        return new Refusal(
+            return new Rejection(
+                    401,
+                    "Login needed",
+                    "this lab requires a login as a user of its cluster",
+                    "curl -u USER, or log in here");
+        return new Rejection(
                 401,
                 "Token needed",
                 "this lab requires a token",

@@ -46,8 +46,7 @@ public final class LabProblem extends RuntimeException {
 
     /// There is none of this name, only those that are `known`.
     public static LabProblem missing(String what, String name, Collection<String> known) {
-        return new LabProblem(
-                404, "unknown " + what + " '" + name + "'", what + "s are " + String.join(", ", known));
+        return new LabProblem(404, "unknown " + what + " '" + name + "'", what + "s are " + String.join(", ", known));
     }
 
     /// Right request, wrong moment.
@@ -59,7 +58,7 @@ public final class LabProblem extends RuntimeException {
     public static LabProblem of(Exception failure) {
         return switch (failure) {
             case LabProblem problem -> problem;
-            case NodeApiClient.Refused e -> new LabProblem(e.status(), e.detail(), e.hint(), e);
+            case NodeApiClient.Rejected e -> new LabProblem(e.status(), e.detail(), e.hint(), e);
             case ClusterException e -> new LabProblem(503, String.valueOf(e.getMessage()), e.hint(), e);
             case IllegalArgumentException e -> badParameter(String.valueOf(e.getMessage()), "correct the parameter");
             case IOException e -> {

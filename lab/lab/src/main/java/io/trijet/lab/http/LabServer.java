@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
 public final class LabServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LabServer.class);
     private static final int REQUEST_BYTES = 1 << 20;
-    private static final int MOST_CONNECTIONS = 512;
+    private static final int MAX_CONNECTIONS = 512;
 
     private final WebServer server;
     private final HttpConnections connections;
 
     /// Registers its endpoints.
     public interface Endpoints {
-        void register(Routes routes);
+        void register(LabRoutes routes);
     }
 
     private LabServer(WebServer server, HttpConnections connections) {
@@ -40,20 +40,20 @@ public final class LabServer implements AutoCloseable {
         var access = new LabAccess(entrance, users);
         var callers = Callers.ofThisProcess();
         var routing = HttpRouting.builder();
-        var routes = new Routes(routing);
+        var routes = new LabRoutes(routing);
         routing.addFilter((chain, request, response) -> {
             boolean isChange = routes.isChange(request.prologue().method(), request.path());
-            var refusal = access.refusal(new LabAccess.Call(
+            var rejection = access.rejection(new LabAccess.Call(
                     callers.isLocal(request),
                     RequestSource.of(request),
                     request.path().path(),
                     isChange,
                     request.headers().first(HeaderNames.AUTHORIZATION).orElse("")));
-            if (refusal.isEmpty()) chain.proceed();
-            else refuse(response, refusal.get());
+            if (rejection.isEmpty()) chain.proceed();
+            else reject(response, rejection.get());
         });
         for (var each : endpoints) each.register(routes);
-        routing.any((request, response) -> refuse(routes, entrance.url(port), request, response));
+        routing.any((request, response) -> reject(routes, entrance.url(port), request, response));
         var builder = WebServer.builder()
                 .host(entrance.host())
                 .port(port)
@@ -62,7 +62,7 @@ public final class LabServer implements AutoCloseable {
                 .routing(routing);
         var connections = HttpConnections.of(
                 builder,
-                HttpConnections.Limits.standard(MOST_CONNECTIONS),
+                HttpConnections.Limits.standard(MAX_CONNECTIONS),
                 () -> LOG.debug("disconnected a stalled client"));
         var server = builder.build().start();
         // A listener that could not bind is only logged by the library, which then stops again.
@@ -74,7 +74,7 @@ public final class LabServer implements AutoCloseable {
     }
 
     /// Nothing is there, or it is asked for by another method.
-    private static void refuse(Routes routes, String url, ServerRequest request, ServerResponse response) {
+    private static void reject(LabRoutes routes, String url, ServerRequest request, ServerResponse response) {
         var method = request.prologue().method().text();
         var path = request.path().path();
         var allowed = routes.methods(request.path());
@@ -92,13 +92,13 @@ public final class LabServer implements AutoCloseable {
                         "curl -X " + allowed.getFirst() + " " + url + path));
     }
 
-    private static void refuse(ServerResponse response, AccessRule.Refusal refusal) {
-        if (refusal.status() == 401) response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Trijet lab\"");
-        problem(response, new LabProblem(refusal.status(), refusal.why(), refusal.hint()));
+    private static void reject(ServerResponse response, AccessRule.Rejection rejection) {
+        if (rejection.status() == 401) response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Trijet lab\"");
+        problem(response, new LabProblem(rejection.status(), rejection.why(), rejection.hint()));
     }
 
     /// Answers with what the action says, or with what is wrong with it, as JSON that ends with a newline.
-    static void answer(ServerRequest request, ServerResponse response, Routes.Action action) {
+    static void answer(ServerRequest request, ServerResponse response, LabRoutes.Action action) {
         try {
             var answer = action.answer(request);
             if (answer instanceof Reply reply) reply.write(response);

@@ -35,7 +35,8 @@ public record ListenAddress(String host, Optional<String> token) {
     public static ListenAddress of(String host, Optional<Path> tokenFile, boolean hasUsers) throws ClusterException {
         if (tokenFile.isEmpty() && !hasUsers && !isLoopback(host)) {
             throw new ClusterException(
-                    "listening on " + host + " requires authentication, because any machine that reaches the lab could kill nodes",
+                    "listening on " + host
+                            + " requires authentication, because any machine that reaches the lab could kill nodes",
                     "add --users, or write a token to a file and pass --token-file FILE, or omit --listen");
         }
         return new ListenAddress(host, tokenFile.isEmpty() ? Optional.empty() : Optional.of(read(tokenFile.get())));
@@ -53,7 +54,8 @@ public record ListenAddress(String host, Optional<String> token) {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            throw new ClusterException("--listen " + host + " is not a valid address", "for example --listen 0.0.0.0", e);
+            throw new ClusterException(
+                    "--listen " + host + " is not a valid address", "for example --listen 0.0.0.0", e);
         }
     }
 

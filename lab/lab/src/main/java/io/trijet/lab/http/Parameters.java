@@ -42,7 +42,8 @@ public record Parameters(JsonNode given, boolean areQuery) {
         try {
             return new Parameters(requireObject("the body", AnswerJson.MAPPER.readTree(text)), false);
         } catch (JacksonException e) {
-            throw new LabProblem(400, "the body is not valid JSON: " + e.getOriginalMessage(), "send application/json", e);
+            throw new LabProblem(
+                    400, "the body is not valid JSON: " + e.getOriginalMessage(), "send application/json", e);
         }
     }
 

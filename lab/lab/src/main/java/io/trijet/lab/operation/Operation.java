@@ -45,7 +45,7 @@ public record Operation(
             void measuredBy(IntSupplier percent);
 
             /// What is done now, in words for a person.
-            void tell(String text);
+            void report(String text);
 
             /// How to end it early. Without, its thread is interrupted. Run at once if it is cancelled already.
             void onCancel(Runnable how);

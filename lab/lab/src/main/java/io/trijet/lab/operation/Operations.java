@@ -97,7 +97,7 @@ public final class Operations {
         }
 
         @Override
-        public void tell(String what) {
+        public void report(String what) {
             synchronized (this) {
                 text = what;
             }

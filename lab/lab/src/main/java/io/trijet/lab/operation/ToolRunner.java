@@ -64,7 +64,7 @@ public final class ToolRunner {
             throws ClusterException, IOException, InterruptedException {
         progress.onCancel(this::cancel);
         Listener both = line -> {
-            Line.step(line).ifPresent(progress::tell);
+            Line.step(line).ifPresent(progress::report);
             listener.line(line);
         };
         var result = alone(both, () -> send(arguments, both));
@@ -73,9 +73,10 @@ public final class ToolRunner {
     }
 
     /// Runs a comparison with these additional arguments, and reports its progress.
-    public JsonNode compare(Comparing wish, List<String> arguments, Work.Progress progress, Listener listener)
+    public JsonNode compare(
+            ComparisonOptions options, List<String> arguments, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
-        var gauge = new Gauge(wish);
+        var gauge = new Gauge(options);
         progress.measuredBy(gauge::percent);
         return run(arguments, progress, line -> {
             gauge.line(line);
@@ -104,11 +105,12 @@ public final class ToolRunner {
         if (!isRunning.compareAndSet(false, true))
             throw LabProblem.conflict(
                     "another operation that starts its own clusters is running",
-                    "wait for it to finish, or cancel it: GET /v1/operations lists it," + " DELETE /v1/operations/{id} cancels it");
+                    "wait for it to finish, or cancel it: GET /v1/operations lists it,"
+                            + " DELETE /v1/operations/{id} cancels it");
         try {
             var stopped = nodes.stopAll();
             try {
-                tell(stopped, listener);
+                report(stopped, listener);
                 return errand.run();
             } finally {
                 startAgain(stopped);
@@ -136,14 +138,15 @@ public final class ToolRunner {
         current.ifPresent(Process::destroy);
     }
 
-    private static void tell(List<String> stopped, Listener listener) throws IOException {
+    private static void report(List<String> stopped, Listener listener) throws IOException {
         if (stopped.isEmpty()) return;
         var line = new LinkedHashMap<String, Object>();
         line.put("type", "step");
         line.put("step", Line.MAKES_ROOM);
         line.put(
                 "text",
-                "your nodes " + String.join(", ", stopped) + " are stopped while this runs, so that they do not compete for the CPU");
+                "your nodes " + String.join(", ", stopped)
+                        + " are stopped while this runs, so that they do not compete for the CPU");
         listener.line(AnswerJson.text(line));
     }
 
@@ -232,9 +235,9 @@ public final class ToolRunner {
         private int done;
         private double share;
 
-        public Gauge(Comparing wish) {
-            modes = wish.modes().size();
-            isCrashed = wish.crash();
+        public Gauge(ComparisonOptions options) {
+            modes = options.modes().size();
+            isCrashed = options.crash();
         }
 
         public synchronized void line(String json) {

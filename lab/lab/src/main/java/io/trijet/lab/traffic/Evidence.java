@@ -2,8 +2,8 @@
 package io.trijet.lab.traffic;
 
 import io.trijet.api.answer.AnswerJson;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
 import io.trijet.api.answer.NodeStatus;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.api.answer.Verification;
 import io.trijet.api.answer.Verification.ReplicaCounts;
 import io.trijet.harness.cluster.ClusterException;
@@ -11,10 +11,10 @@ import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.evidence.Expectation;
 import io.trijet.harness.evidence.MessageBody;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.evidence.ReadBack;
 import io.trijet.harness.evidence.ReplicaTally;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.rounds.Polling.Call;
 import io.trijet.lab.http.LabProblem;
@@ -151,20 +151,22 @@ public final class Evidence implements AutoCloseable {
         take();
         toRead = 0;
         try {
-            if (first.told().isEmpty()) {
-                throw LabProblem.conflict("no node is responding", "start one with startMaster, or resume a paused node");
+            if (first.reported().isEmpty()) {
+                throw LabProblem.conflict(
+                        "no node is responding", "start one with startMaster, or resume a paused node");
             }
             var expectation = new Expectation(ledger().entries());
             var view = awaitCaughtUp(first, look);
             requireAllKept(view);
-            var answering = view.told().keySet();
+            var answering = view.reported().keySet();
             for (var node : answering) requireLetIn(node);
             wasRead.reset();
             toRead = (long) expectation.count() * answering.size();
             var leaderless = leaderless(view);
             var tallies = readAll(answering, expectation, leaderless);
-            boolean areIdentical = areLevel(first, view) && Proof.areIdentical(http, view.groups(), view.told());
-            var leader = view.leader(view.plan().firstGroup()).map(NodeView::name);
+            boolean areIdentical =
+                    areLevel(first, view) && VerificationResult.areIdentical(http, view.brokerNames(), view.reported());
+            var leader = view.leader(view.plan().firstBrokerName()).map(NodeView::name);
             return VerificationRule.judge(expectation.count(), tallies, leader, areIdentical);
         } finally {
             give();
@@ -178,11 +180,12 @@ public final class Evidence implements AutoCloseable {
 
     /// If each node held only some of the shards, no node could account for all messages.
     private static void requireAllKept(ClusterView view) {
-        for (var group : view.groups())
-            for (var account : view.accounts(group))
-                if (account.group().role().equals("none"))
+        for (var brokerName : view.brokerNames())
+            for (var account : view.accounts(brokerName))
+                if (account.shard().role().equals("none"))
                     throw LabProblem.conflict(
-                            "node " + account.node() + " has no replica of " + group + "; only nodes that replicate every broker name can be compared",
+                            "node " + account.node() + " has no replica of " + brokerName
+                                    + "; only nodes that replicate every broker name can be compared",
                             "run 'trijet node copies all' first");
     }
 
@@ -195,14 +198,14 @@ public final class Evidence implements AutoCloseable {
             throw LabProblem.conflict(
                     "node " + node.name() + " rejects clients: " + shutBecause.get(),
                     "start or resume a majority of the nodes, then verify again");
-        } catch (NodeApiClient.Refused e) {
+        } catch (NodeApiClient.Rejected e) {
             throw new IOException(node.name() + " did not report its status: " + e.detail(), e);
         }
     }
 
     private static List<String> leaderless(ClusterView view) {
-        return view.groups().stream()
-                .filter(group -> view.leader(group).isEmpty())
+        return view.brokerNames().stream()
+                .filter(brokerName -> view.leader(brokerName).isEmpty())
                 .toList();
     }
 
@@ -215,19 +218,19 @@ public final class Evidence implements AutoCloseable {
     }
 
     private static boolean areLevel(ClusterView first, ClusterView view) {
-        return first.groups().stream().allMatch(group -> areLevel(first, view, group));
+        return first.brokerNames().stream().allMatch(brokerName -> areLevel(first, view, brokerName));
     }
 
     /// While nobody leads, nobody can catch up: then only what all have is compared.
-    private static boolean areLevel(ClusterView first, ClusterView view, String group) {
-        if (first.leader(group).isEmpty()) return true;
-        long target = first.account(group).map(GroupAccount::safeEnd).orElse(0L);
-        return view.running() == view.told().size() && smallestSafeEnd(view, group) >= target;
+    private static boolean areLevel(ClusterView first, ClusterView view, String brokerName) {
+        if (first.leader(brokerName).isEmpty()) return true;
+        long target = first.account(brokerName).map(ShardReport::safeEnd).orElse(0L);
+        return view.running() == view.reported().size() && smallestSafeEnd(view, brokerName) >= target;
     }
 
-    private static long smallestSafeEnd(ClusterView view, String group) {
-        return view.accounts(group).stream()
-                .mapToLong(account -> account.group().safeEnd())
+    private static long smallestSafeEnd(ClusterView view, String brokerName) {
+        return view.accounts(brokerName).stream()
+                .mapToLong(account -> account.shard().safeEnd())
                 .min()
                 .orElse(0);
     }
@@ -236,10 +239,10 @@ public final class Evidence implements AutoCloseable {
             throws IOException, InterruptedException {
         try (var readBack = new ReadBack();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var questions = new ArrayList<Callable<ReplicaCounts>>();
-            for (var node : nodes) questions.add(() -> tally(readBack, node, expectation, leaderless));
+            var queries = new ArrayList<Callable<ReplicaCounts>>();
+            for (var node : nodes) queries.add(() -> tally(readBack, node, expectation, leaderless));
             var results = new ArrayList<ReplicaCounts>();
-            for (var answer : threads.invokeAll(questions)) results.add(answer.get());
+            for (var answer : threads.invokeAll(queries)) results.add(answer.get());
             return results;
         } catch (ExecutionException e) {
             throw new IOException("a replica could not be read back: " + e.getMessage(), e);
@@ -253,8 +256,8 @@ public final class Evidence implements AutoCloseable {
             wasRead.increment();
             if (MessageBody.isOurs(body)) tally.message(where, offset, MessageBody.read(body));
         });
-        for (var group : leaderless)
-            new UnservedRead(http, group, Sender.TOPIC).read(node, (where, offset, body) -> {
+        for (var brokerName : leaderless)
+            new UnservedRead(http, brokerName, Sender.TOPIC).read(node, (where, offset, body) -> {
                 if (MessageBody.isOurs(body)) tally.unserved(where, offset, MessageBody.read(body));
             });
         return tally.result();
@@ -291,7 +294,7 @@ public final class Evidence implements AutoCloseable {
     /// Reads what a replica has above its safe end while nobody leads: in its log, and served to no consumer.
     ///
     /// Decoded with RocketMQ's own message decoder, like everything that is read back.
-    record UnservedRead(NodeApiClient http, String group, String topic) {
+    record UnservedRead(NodeApiClient http, String brokerName, String topic) {
         private static final Duration WITHIN = Duration.ofSeconds(10);
 
         /// Nothing at all if the node has found a leader meanwhile.
@@ -299,14 +302,15 @@ public final class Evidence implements AutoCloseable {
             long from = 0;
             while (true) {
                 try {
-                    var answer = http.unserved(node, group, from, WITHIN);
+                    var answer = http.unserved(node, brokerName, from, WITHIN);
                     answer.messages().ifPresent(messages -> decode(messages, reader));
                     long to = answer.to();
                     if (to >= answer.end()) return;
                     if (to <= from) throw new IOException(node.name() + " does not advance past position " + from);
                     from = to;
-                } catch (NodeApiClient.Refused e) {
-                    throw new IOException(node.name() + " did not report the messages that it does not serve yet: " + e.detail(), e);
+                } catch (NodeApiClient.Rejected e) {
+                    throw new IOException(
+                            node.name() + " did not report the messages that it does not serve yet: " + e.detail(), e);
                 }
             }
         }
@@ -314,7 +318,7 @@ public final class Evidence implements AutoCloseable {
         private void decode(ByteBuffer messages, ReadBack.Reader reader) {
             for (var message : MessageDecoder.decodes(messages)) {
                 if (!message.getTopic().equals(topic)) continue;
-                var queue = new QueueName(topic, group, message.getQueueId());
+                var queue = new QueueName(topic, brokerName, message.getQueueId());
                 reader.message(queue, message.getQueueOffset(), message.getBody());
             }
         }

@@ -89,10 +89,10 @@ public final class SendMeter {
         }
     }
 
-    void acknowledged(String group, long nanos, long atMillis) {
+    void acknowledged(String brokerName, long nanos, long atMillis) {
         micros.recordValue(TimeUnit.NANOSECONDS.toMicros(nanos));
         synchronized (rhythms) {
-            rhythms.computeIfAbsent(group, _ -> new Rhythm()).acknowledged(atMillis, sendingSinceMillis);
+            rhythms.computeIfAbsent(brokerName, _ -> new Rhythm()).acknowledged(atMillis, sendingSinceMillis);
             long without = atMillis - lastMillis;
             if (without >= outageMillis) outages.add(new Outage(atMillis, without));
             lastMillis = Math.max(lastMillis, atMillis);
@@ -141,9 +141,9 @@ public final class SendMeter {
 
     /// How long somebody who sent waited for the group's first acknowledgement, from that moment on: time in
     /// which nobody sent does not count. Empty if none came after a pause, or it is forgotten.
-    public OptionalLong firstAcknowledgedAfter(String group, long fromMillis) {
+    public OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis) {
         synchronized (rhythms) {
-            var rhythm = rhythms.get(group);
+            var rhythm = rhythms.get(brokerName);
             if (rhythm == null) return OptionalLong.empty();
             return rhythm.pauses.stream()
                     .filter(pause -> pause.endMillis() >= fromMillis)

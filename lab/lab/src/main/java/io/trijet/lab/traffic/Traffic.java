@@ -21,15 +21,15 @@ public final class Traffic implements AutoCloseable {
     private final Sending sending;
     private final Consumer<String> trouble;
     private final Thread thread;
-    private Wish wish = Wish.NONE;
+    private Options options = Options.NONE;
     private Optional<Sender> atWork = Optional.empty();
     private boolean isSending;
     private int pauses;
     private boolean isClosed;
 
     /// Requested traffic: messages a second, and the length of each. None at all: 0.
-    public record Wish(int perSecond, int size) {
-        static final Wish NONE = new Wish(0, 0);
+    public record Options(int perSecond, int size) {
+        static final Options NONE = new Options(0, 0);
     }
 
     /// One run of sends whose acknowledgements go into the ledger.
@@ -53,13 +53,13 @@ public final class Traffic implements AutoCloseable {
     }
 
     /// From now on.
-    public synchronized void set(Wish wanted) {
-        wish = wanted;
+    public synchronized void set(Options wanted) {
+        options = wanted;
         stopRun();
     }
 
-    public synchronized Wish wish() {
-        return wish;
+    public synchronized Options options() {
+        return options;
     }
 
     /// The ledger is to stand still until `resume`, as often as this was called. Returns at once: the run ends when
@@ -82,25 +82,25 @@ public final class Traffic implements AutoCloseable {
 
     private void run() {
         try {
-            for (var next = awaitWish(); next.isPresent(); next = awaitWish()) send(next.get());
+            for (var next = awaitOptions(); next.isPresent(); next = awaitOptions()) send(next.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /// Empty once it is closed.
-    private synchronized Optional<Wish> awaitWish() throws InterruptedException {
-        while (!isClosed && (wish.perSecond() == 0 || pauses > 0)) wait();
+    private synchronized Optional<Options> awaitOptions() throws InterruptedException {
+        while (!isClosed && (options.perSecond() == 0 || pauses > 0)) wait();
         isSending = !isClosed;
-        return isClosed ? Optional.empty() : Optional.of(wish);
+        return isClosed ? Optional.empty() : Optional.of(options);
     }
 
-    private void send(Wish wanted) throws InterruptedException {
+    private void send(Options wanted) throws InterruptedException {
         var order = new Sender.Order(Integer.MAX_VALUE, wanted.size(), wanted.perSecond(), AS_LONG_AS_IT_TAKES);
         try {
             sending.send(order, sender -> begun(sender, wanted));
         } catch (LabProblem e) {
-            set(Wish.NONE);
+            set(Options.NONE);
             trouble.accept("The traffic stopped: " + e.detail() + ".");
         } catch (IOException e) {
             rest();
@@ -110,9 +110,9 @@ public final class Traffic implements AutoCloseable {
     }
 
     /// Between the decision to send and now somebody may have changed their mind.
-    private synchronized void begun(Sender sender, Wish wanted) {
+    private synchronized void begun(Sender sender, Options wanted) {
         atWork = Optional.of(sender);
-        if (isClosed || pauses > 0 || !wish.equals(wanted)) sender.stop();
+        if (isClosed || pauses > 0 || !options.equals(wanted)) sender.stop();
     }
 
     private synchronized void ended() {

@@ -40,6 +40,8 @@ final class VerificationRule {
 
     private static String whatToDo(ReplicaCounts spoken) {
         if (spoken.notYetServed() == 0) return "";
-        return spoken.notYetServed() + " acknowledged messages are in the log of " + spoken.node() + ", which serves them once there is a leader: promote?node=" + spoken.node() + ", or restart the master, then verify again";
+        return spoken.notYetServed() + " acknowledged messages are in the log of " + spoken.node()
+                + ", which serves them once there is a leader: promote?node=" + spoken.node()
+                + ", or restart the master, then verify again";
     }
 }

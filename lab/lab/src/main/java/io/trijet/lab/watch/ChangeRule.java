@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
-import io.trijet.api.answer.NodeAccount.Change;
+import io.trijet.api.answer.ReplicationReport.Change;
 import io.trijet.lab.watch.ClusterEvent.Draft;
 import io.trijet.lab.watch.ClusterEvent.Kind;
 import io.trijet.lab.watch.ClusterEvent.Part;
@@ -22,20 +22,23 @@ final class ChangeRule {
     private ChangeRule() {}
 
     /// The changes in `now` that came after those in `before`. Both are one node's reports for one shard.
-    static List<Draft> drafts(String node, String group, List<Change> before, List<Change> now, boolean elects) {
+    static List<Draft> drafts(String node, String brokerName, List<Change> before, List<Change> now, boolean elects) {
         long lastMillis = before.stream().mapToLong(Change::atMillis).max().orElse(0);
         var drafts = new ArrayList<Draft>();
         boolean led = false;
         for (var change : now) {
             var kind = KINDS.get(change.change());
             if (kind == null) continue;
-            var part = new Part(group, node, change.term());
+            var part = new Part(brokerName, node, change.term());
             boolean isNew =
                     change.atMillis() > lastMillis || (change.atMillis() == lastMillis && !before.contains(change));
             if (isNew && led && (kind == Kind.LEADERLESS || kind == Kind.FOLLOWS))
-                drafts.add(Draft.inGroup(
-                        change.atMillis(), Kind.STEPPED_DOWN, part, node + " is no longer the leader of " + group + "."));
-            if (isNew) drafts.add(Draft.inGroup(change.atMillis(), kind, part, text(part, change, elects)));
+                drafts.add(Draft.inShard(
+                        change.atMillis(),
+                        Kind.STEPPED_DOWN,
+                        part,
+                        node + " is no longer the leader of " + brokerName + "."));
+            if (isNew) drafts.add(Draft.inShard(change.atMillis(), kind, part, text(part, change, elects)));
             // A node that votes for another has seen a higher term, so its previous role ends with the next
             // change. A node that transferred leadership is already a follower.
             if (kind != Kind.VOTED && kind != Kind.TRANSFER) led = kind == Kind.ELECTED || kind == Kind.SAFE;
@@ -45,17 +48,19 @@ final class ChangeRule {
 
     private static String text(Part part, Change change, boolean elects) {
         var node = part.node();
-        var group = part.group();
+        var brokerName = part.brokerName();
         var whom = change.whom().orElse("");
         return switch (change.change()) {
             case "leads" ->
-                node + (elects ? " was elected leader of " : " leads ") + group + " in term " + part.term() + ".";
-            case "safe" -> node + " acknowledges sends for " + group + ": the log from before its term is committed.";
+                node + (elects ? " was elected leader of " : " leads ") + brokerName + " in term " + part.term() + ".";
+            case "safe" ->
+                node + " acknowledges sends for " + brokerName + ": the log from before its term is committed.";
             case "voted" ->
-                node + " votes for " + (whom.equals(node) ? "itself" : whom) + " as leader of " + group + " in term " + part.term() + ".";
-            case "leaderless" -> node + " has no known leader for " + group + ".";
-            case "follows" -> node + " follows " + whom + " in " + group + ".";
-            default -> node + " transferred leadership of " + group + " to " + whom + ": " + change.why() + ".";
+                node + " votes for " + (whom.equals(node) ? "itself" : whom) + " as leader of " + brokerName
+                        + " in term " + part.term() + ".";
+            case "leaderless" -> node + " has no known leader for " + brokerName + ".";
+            case "follows" -> node + " follows " + whom + " in " + brokerName + ".";
+            default -> node + " transferred leadership of " + brokerName + " to " + whom + ": " + change.why() + ".";
         };
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ public record ClusterEvent(
         long id,
         long atMillis,
         Kind kind,
-        @Nullable String group,
+        @JsonProperty("group") @Nullable String brokerName,
         @Nullable String node,
         @Nullable Long term,
         @Nullable Long durationMillis,
@@ -61,7 +62,7 @@ public record ClusterEvent(
         }
 
         /// Of one node in one group.
-        public static Draft inGroup(long atMillis, Kind kind, Part where, String text) {
+        public static Draft inShard(long atMillis, Kind kind, Part where, String text) {
             return new Draft(atMillis, kind, where, 0, "", text);
         }
 
@@ -89,7 +90,7 @@ public record ClusterEvent(
                     id,
                     atMillis,
                     kind,
-                    where.group().isEmpty() ? null : where.group(),
+                    where.brokerName().isEmpty() ? null : where.brokerName(),
                     where.node().isEmpty() ? null : where.node(),
                     where.term() == 0 ? null : where.term(),
                     durationMillis == 0 ? null : durationMillis,
@@ -99,5 +100,5 @@ public record ClusterEvent(
     }
 
     /// A node's part in a group; empty and 0 for what is not known or not meant.
-    public record Part(String group, String node, long term) {}
+    public record Part(@JsonProperty("group") String brokerName, String node, long term) {}
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.lab.watch.ClusterView.NodeView;
@@ -28,7 +28,8 @@ public record ClusterSnapshot(
 
     /// One node. `sinceMillis`: when its process came into this state. `account`: what it,
     /// or a former process of it, said last, at `answeredMillis`; before it said anything both are empty.
-    public record Node(NodeView seen, long sinceMillis, Optional<Long> answeredMillis, Optional<NodeAccount> account) {
+    public record Node(
+            NodeView seen, long sinceMillis, Optional<Long> answeredMillis, Optional<ReplicationReport> account) {
         public String name() {
             return seen.plan().name();
         }
@@ -57,17 +58,17 @@ public record ClusterSnapshot(
 
         /// As it said last: it leads nothing and counts for nothing until it is started again.
         boolean isDrained() {
-            return account.filter(NodeAccount::drained).isPresent();
+            return account.filter(ReplicationReport::drained).isPresent();
         }
 
         /// Why it lets no clients in, as it said last; empty while it does.
         Optional<String> shutBecause() {
-            return account.flatMap(NodeAccount::shutBecause).filter(why -> !why.isEmpty());
+            return account.flatMap(ReplicationReport::shutBecause).filter(why -> !why.isEmpty());
         }
 
         /// What it said of the group last.
-        Optional<GroupAccount> group(String group) {
-            return account.flatMap(told -> told.group(group));
+        Optional<ShardReport> shard(String brokerName) {
+            return account.flatMap(reported -> reported.shard(brokerName));
         }
     }
 
@@ -81,15 +82,16 @@ public record ClusterSnapshot(
         var now = view.nodes().stream().map(node -> next(view.atMillis(), node)).toList();
         var heard = new HashMap<>(terms);
         for (var node : now)
-            for (var group : node.account().map(NodeAccount::groups).orElse(List.of()))
-                heard.merge(group.group(), group.term(), Math::max);
+            for (var shard : node.account().map(ReplicationReport::shards).orElse(List.of()))
+                heard.merge(shard.brokerName(), shard.term(), Math::max);
         boolean ran = nodes.stream().anyMatch(node -> node.seen().isRunning());
         var next = new ClusterSnapshot(view.atMillis(), Optional.of(view.plan()), now, heard, isStarting || !ran);
         return next.isLed() ? new ClusterSnapshot(next.atMillis, next.plan, now, heard, false) : next;
     }
 
     private boolean isLed() {
-        return groups().stream().allMatch(group -> GroupRule.leader(this, group).isPresent());
+        return brokerNames().stream()
+                .allMatch(brokerName -> ShardRule.leader(this, brokerName).isPresent());
     }
 
     private Node next(long atMillis, NodeView seen) {
@@ -116,8 +118,8 @@ public record ClusterSnapshot(
     }
 
     /// All groups, sorted; also while no node can be asked.
-    public List<String> groups() {
-        var planned = plan.map(ClusterPlan::groups).orElse(List.of()).stream();
+    public List<String> brokerNames() {
+        var planned = plan.map(ClusterPlan::brokerNames).orElse(List.of()).stream();
         return Stream.concat(planned, terms.keySet().stream())
                 .distinct()
                 .sorted()

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.api.answer.NodeAccount.ReplicaAccount;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ReplicaReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodePlan;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// An immutable view of what all nodes reported about their shards at one moment.
 public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes) {
     /// One node: its process in the lab's words and, if it answered, its own account of its groups.
-    public record NodeView(NodePlan plan, String process, Optional<Long> pid, Optional<NodeAccount> account) {
+    public record NodeView(NodePlan plan, String process, Optional<Long> pid, Optional<ReplicationReport> account) {
         public String name() {
             return plan.name();
         }
@@ -28,8 +28,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
             return process.equals("running");
         }
 
-        public Optional<GroupAccount> group(String group) {
-            return account.flatMap(told -> told.group(group));
+        public Optional<ShardReport> shard(String brokerName) {
+            return account.flatMap(reported -> reported.shard(brokerName));
         }
     }
 
@@ -38,75 +38,80 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     }
 
     /// All groups, sorted; also while no node can be asked.
-    public List<String> groups() {
-        var told = told().values().stream()
-                .flatMap(account -> account.groups().stream())
-                .map(GroupAccount::group);
-        return Stream.concat(plan.groups().stream(), told).distinct().sorted().toList();
+    public List<String> brokerNames() {
+        var reported = reported().values().stream()
+                .flatMap(account -> account.shards().stream())
+                .map(ShardReport::brokerName);
+        return Stream.concat(plan.brokerNames().stream(), reported)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /// The group of that name, which must be one.
-    public String requireGroup(String name) {
-        if (groups().contains(name)) return name;
-        throw LabProblem.missing("group", name, groups());
+    public String requireShard(String name) {
+        if (brokerNames().contains(name)) return name;
+        throw LabProblem.missing("group", name, brokerNames());
     }
 
     /// The node that leads the group: of those that say so of themselves, the one with the highest term.
-    public Optional<NodeView> leader(String group) {
+    public Optional<NodeView> leader(String brokerName) {
         return nodes.stream()
-                .filter(node -> node.group(group).filter(GroupAccount::leads).isPresent())
+                .filter(node ->
+                        node.shard(brokerName).filter(ShardReport::leads).isPresent())
                 .max(Comparator.comparingLong(
-                        node -> node.group(group).orElseThrow().term()));
+                        node -> node.shard(brokerName).orElseThrow().term()));
     }
 
     /// The account to believe: the leader's, or, while nobody leads, that of the longest log.
-    public Optional<GroupAccount> account(String group) {
-        return leader(group)
-                .flatMap(node -> node.group(group))
-                .or(() -> accounts(group).stream()
-                        .map(SwitchTimes.Account::group)
-                        .max(Comparator.comparingLong(GroupAccount::safeEnd)));
+    public Optional<ShardReport> account(String brokerName) {
+        return leader(brokerName)
+                .flatMap(node -> node.shard(brokerName))
+                .or(() -> accounts(brokerName).stream()
+                        .map(SwitchTimes.Account::shard)
+                        .max(Comparator.comparingLong(ShardReport::safeEnd)));
     }
 
     /// A row per replica, from who knows best: the leader knows all, a follower only itself.
-    public List<ReplicaAccount> replicas(String group) {
-        if (leader(group).isPresent()) return account(group).orElseThrow().replicas();
-        return accounts(group).stream()
-                .flatMap(account -> account.group().replica(account.node()).stream())
+    public List<ReplicaReport> replicas(String brokerName) {
+        if (leader(brokerName).isPresent())
+            return account(brokerName).orElseThrow().replicas();
+        return accounts(brokerName).stream()
+                .flatMap(account -> account.shard().replica(account.node()).stream())
                 .toList();
     }
 
     /// Every running node knows the same leader, and that leader waits for a replica if one is running. A client
     /// then gets the same response from any node.
-    private boolean isSettled(String group) {
-        var leader = leader(group);
+    private boolean isSettled(String brokerName) {
+        var leader = leader(brokerName);
         if (leader.isEmpty()) return false;
         boolean waits =
-                leader.get().group(group).orElseThrow().acknowledgement().equals("WHEN_SAFE");
+                leader.get().shard(brokerName).orElseThrow().acknowledgement().equals("WHEN_SAFE");
         return (waits || running() == 1)
                 && nodes.stream()
                         .filter(NodeView::isRunning)
-                        .allMatch(node -> node.group(group)
+                        .allMatch(node -> node.shard(brokerName)
                                 .filter(account -> account.leader().equals(leader.map(NodeView::name)))
                                 .isPresent());
     }
 
     /// True if every group is settled.
     public boolean isSettled() {
-        return groups().stream().allMatch(this::isSettled);
+        return brokerNames().stream().allMatch(this::isSettled);
     }
 
     /// Every group has a leader.
     private boolean isLed() {
-        return groups().stream().allMatch(group -> leader(group).isPresent());
+        return brokerNames().stream().allMatch(brokerName -> leader(brokerName).isPresent());
     }
 
     /// Every group's leader has opened its term: what it had is safe, and it acknowledges.
     public boolean isOpen() {
-        return groups().stream()
-                .allMatch(group -> leader(group)
-                        .flatMap(node -> node.group(group))
-                        .map(GroupAccount::changes)
+        return brokerNames().stream()
+                .allMatch(brokerName -> leader(brokerName)
+                        .flatMap(node -> node.shard(brokerName))
+                        .map(ShardReport::changes)
                         .filter(changes ->
                                 !changes.isEmpty() && changes.getLast().change().equals("safe"))
                         .isPresent());
@@ -126,9 +131,10 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     }
 
     /// What the nodes that answer say of the group.
-    public List<SwitchTimes.Account> accounts(String group) {
+    public List<SwitchTimes.Account> accounts(String brokerName) {
         return nodes.stream()
-                .flatMap(node -> node.group(group).stream().map(told -> new SwitchTimes.Account(node.name(), told)))
+                .flatMap(node ->
+                        node.shard(brokerName).stream().map(reported -> new SwitchTimes.Account(node.name(), reported)))
                 .toList();
     }
 
@@ -138,9 +144,9 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
     }
 
     /// The nodes that answered, and what they said.
-    public Map<NodePlan, NodeAccount> told() {
-        var told = new LinkedHashMap<NodePlan, NodeAccount>();
-        for (var node : nodes) node.account().ifPresent(answer -> told.put(node.plan(), answer));
-        return told;
+    public Map<NodePlan, ReplicationReport> reported() {
+        var reported = new LinkedHashMap<NodePlan, ReplicationReport>();
+        for (var node : nodes) node.account().ifPresent(answer -> reported.put(node.plan(), answer));
+        return reported;
     }
 }

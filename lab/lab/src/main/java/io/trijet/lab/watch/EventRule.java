@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.lab.watch.ClusterEvent.Draft;
 import io.trijet.lab.watch.ClusterEvent.Kind;
 import io.trijet.lab.watch.ClusterEvent.Part;
@@ -23,11 +23,11 @@ public final class EventRule {
         boolean elects = now.plan().filter(plan -> plan.mode().electsLeaders()).isPresent();
         for (var node : now.nodes()) {
             before.node(node.name()).ifPresent(known -> drafts.addAll(voice(before, known, now, node)));
-            for (var group : now.groups()) {
-                var was = before.node(node.name()).flatMap(known -> known.group(group));
-                node.group(group).ifPresent(account -> {
-                    var earlier = was.map(GroupAccount::changes).orElse(List.of());
-                    drafts.addAll(ChangeRule.drafts(node.name(), group, earlier, account.changes(), elects));
+            for (var brokerName : now.brokerNames()) {
+                var was = before.node(node.name()).flatMap(known -> known.shard(brokerName));
+                node.shard(brokerName).ifPresent(account -> {
+                    var earlier = was.map(ShardReport::changes).orElse(List.of());
+                    drafts.addAll(ChangeRule.drafts(node.name(), brokerName, earlier, account.changes(), elects));
                     was.ifPresent(known -> drafts.addAll(cut(now.atMillis(), node.name(), known, account)));
                 });
             }
@@ -46,9 +46,9 @@ public final class EventRule {
         boolean answers = now.answers(node);
         if (!isSameProcess || answered == answers) return List.of();
         if (!answers) {
-            long lastHeard = node.answeredMillis().orElse(node.sinceMillis());
+            long lastContact = node.answeredMillis().orElse(node.sinceMillis());
             return List.of(Draft.ofNode(
-                    lastHeard, Kind.SILENT, node.name(), node.name() + " is running but has stopped responding."));
+                    lastContact, Kind.SILENT, node.name(), node.name() + " is running but has stopped responding."));
         }
         double seconds = known.silentMillis(now.atMillis()) / MILLIS_PER_SECOND;
         boolean isFirst =
@@ -59,11 +59,11 @@ public final class EventRule {
         return List.of(Draft.ofNode(now.atMillis(), Kind.ANSWERS, node.name(), text));
     }
 
-    private static List<Draft> cut(long atMillis, String node, GroupAccount before, GroupAccount now) {
+    private static List<Draft> cut(long atMillis, String node, ShardReport before, ShardReport now) {
         long bytes = now.cutBytes() - before.cutBytes();
         if (bytes <= 0) return List.of();
-        var part = new Part(now.group(), node, now.term());
-        return List.of(Draft.inGroup(
+        var part = new Part(now.brokerName(), node, now.term());
+        return List.of(Draft.inShard(
                 atMillis,
                 Kind.CUT,
                 part,
@@ -72,31 +72,31 @@ public final class EventRule {
                         "%s truncated %,d uncommitted bytes from its log of %s and saved them in diverged/.",
                         node,
                         bytes,
-                        part.group())));
+                        part.brokerName())));
     }
 
     /// Only a leader can say who is in sync, so only what two leaders' accounts say is compared.
     private static List<Draft> replicas(ClusterSnapshot before, ClusterSnapshot now) {
         var drafts = new ArrayList<Draft>();
-        var earlier = GroupRule.groups(before);
-        for (var group : GroupRule.groups(now)) {
+        var earlier = ShardRule.shards(before);
+        for (var shard : ShardRule.shards(now)) {
             for (var known : earlier) {
-                boolean areTold = known.group().equals(group.group()) && known.isLed() && group.isLed();
-                if (areTold) drafts.addAll(replicas(now.atMillis(), known, group));
+                boolean areReported = known.brokerName().equals(shard.brokerName()) && known.isLed() && shard.isLed();
+                if (areReported) drafts.addAll(replicas(now.atMillis(), known, shard));
             }
         }
         return drafts;
     }
 
-    private static List<Draft> replicas(long atMillis, State.Group before, State.Group now) {
+    private static List<Draft> replicas(long atMillis, State.Shard before, State.Shard now) {
         var drafts = new ArrayList<Draft>();
         for (var replica : now.replicas()) {
             for (var known : before.replicas()) {
                 if (!known.node().equals(replica.node()) || known.inSync() == replica.inSync()) continue;
-                var part = new Part(now.group(), replica.node(), now.term());
+                var part = new Part(now.brokerName(), replica.node(), now.term());
                 var text = replica.node() + (replica.inSync() ? " is" : " is no longer")
-                        + " in sync with the leader of " + now.group() + ".";
-                drafts.add(Draft.inGroup(atMillis, replica.inSync() ? Kind.JOINED : Kind.LEFT, part, text));
+                        + " in sync with the leader of " + now.brokerName() + ".";
+                drafts.add(Draft.inShard(atMillis, replica.inSync() ? Kind.JOINED : Kind.LEFT, part, text));
             }
         }
         return drafts;

@@ -3,6 +3,7 @@ package io.trijet.lab.watch;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
 /// are separate fields, such as `electMillis`. They are consecutive: each starts at the end of the last observed phase
 /// before it.
 public record Failover(
-        String group,
+        @JsonProperty("group") String brokerName,
         String from,
         String to,
         long term,

@@ -37,7 +37,7 @@ public final class Failovers {
 
     /// One change. Its times are filled in as the nodes report them.
     private static final class Entry {
-        final String group;
+        final String brokerName;
         final Led before;
         final Led after;
         final Optional<Fault> fault;
@@ -47,8 +47,8 @@ public final class Failovers {
         OptionalLong firstAcknowledged = OptionalLong.empty();
         Optional<Counted> counted = Optional.empty();
 
-        Entry(String group, Led before, Led after, Optional<Fault> fault) {
-            this.group = group;
+        Entry(String brokerName, Led before, Led after, Optional<Fault> fault) {
+            this.brokerName = brokerName;
             this.before = before;
             this.after = after;
             this.fault = fault;
@@ -78,33 +78,33 @@ public final class Failovers {
     }
 
     /// Records that the lab transferred leadership of the shard, or promoted another node, which started `term`.
-    public synchronized void handedOver(String group, long term) {
-        handovers.put(group, term);
-        for (var entry : entries) entry.isHandover |= entry.group.equals(group) && entry.after.term() == term;
+    public synchronized void handedOver(String brokerName, long term) {
+        handovers.put(brokerName, term);
+        for (var entry : entries) entry.isHandover |= entry.brokerName.equals(brokerName) && entry.after.term() == term;
     }
 
     /// What the nodes that answer say of a group now.
-    public synchronized void observe(String group, List<SwitchTimes.Account> accounts) {
+    public synchronized void observe(String brokerName, List<SwitchTimes.Account> accounts) {
         Optional<Led> leader = Optional.empty();
         for (var account : accounts) {
-            long term = account.group().term();
+            long term = account.shard().term();
             boolean isNewer = leader.isEmpty() || leader.get().term() < term;
-            if (account.group().leads() && isNewer)
+            if (account.shard().leads() && isNewer)
                 leader = Optional.of(new Led(account.node(), term, since(account, term)));
         }
-        if (!areStill) leader.ifPresent(led -> changed(group, led));
-        for (var entry : entries) if (entry.group.equals(group)) fill(entry, accounts);
+        if (!areStill) leader.ifPresent(led -> changed(brokerName, led));
+        for (var entry : entries) if (entry.brokerName.equals(brokerName)) fill(entry, accounts);
     }
 
-    private void changed(String group, Led now) {
-        var before = known.get(group);
+    private void changed(String brokerName, Led now) {
+        var before = known.get(brokerName);
         if (before != null && before.term() >= now.term()) return;
-        known.put(group, now);
+        known.put(brokerName, now);
         if (before == null) return;
-        var entry = new Entry(group, before, now, faultOf(before));
+        var entry = new Entry(brokerName, before, now, faultOf(before));
         boolean isSwitch = !before.leader().equals(now.leader()) || entry.fault.isPresent();
         if (!isSwitch) return;
-        entry.isHandover = handovers.getOrDefault(group, 0L) == now.term();
+        entry.isHandover = handovers.getOrDefault(brokerName, 0L) == now.term();
         if (entries.size() == KEPT) entries.removeFirst();
         entries.addLast(entry);
     }
@@ -116,7 +116,7 @@ public final class Failovers {
     }
 
     private static long since(SwitchTimes.Account account, long term) {
-        for (var change : account.group().changes()) if (change.is("leads", term)) return change.atMillis();
+        for (var change : account.shard().changes()) if (change.is("leads", term)) return change.atMillis();
         return 0;
     }
 
@@ -131,7 +131,7 @@ public final class Failovers {
     /// Why the leader before gave its lead away, if it did and this is its account.
     private static Optional<String> why(Entry entry, SwitchTimes.Account account) {
         if (!account.node().equals(entry.before.leader())) return Optional.empty();
-        for (var change : account.group().changes())
+        for (var change : account.shard().changes())
             if (change.is("handed-over", entry.after.term())) return Optional.of(change.why());
         return Optional.empty();
     }
@@ -149,7 +149,7 @@ public final class Failovers {
 
     /// The lab's own producer, as the source of the time at which a shard acknowledged sends again.
     public interface Producer {
-        OptionalLong firstAcknowledgedAfter(String group, long fromMillis);
+        OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis);
     }
 
     /// Fills in what the lab's own producer saw of each change.
@@ -157,7 +157,7 @@ public final class Failovers {
         for (var entry : entries) {
             var safe = entry.times.safe();
             if (safe.isPresent() && entry.firstAcknowledged.isEmpty()) {
-                entry.firstAcknowledged = producer.firstAcknowledgedAfter(entry.group, safe.getAsLong());
+                entry.firstAcknowledged = producer.firstAcknowledgedAfter(entry.brokerName, safe.getAsLong());
             }
         }
     }
@@ -191,7 +191,7 @@ public final class Failovers {
                 ? Optional.of(Math.max(0, safe.getAsLong() - begin.getAsLong()))
                 : Optional.<Long>empty();
         return new Failover(
-                entry.group,
+                entry.brokerName,
                 entry.before.leader(),
                 entry.after.leader(),
                 entry.after.term(),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -29,15 +30,15 @@ public final class Samples {
     }
 
     /// How far everyone is, from what is known of the groups now.
-    public static Map<String, Sample.GroupSample> groups(List<State.Group> groups) {
-        var all = new LinkedHashMap<String, Sample.GroupSample>();
-        for (var group : groups) {
+    public static Map<String, Sample.ShardSample> shards(List<State.Shard> shards) {
+        var all = new LinkedHashMap<String, Sample.ShardSample>();
+        for (var shard : shards) {
             var lag = new LinkedHashMap<String, Long>();
-            for (var replica : group.replicas()) {
+            for (var replica : shard.replicas()) {
                 var bytes = replica.lagBytes();
                 if (bytes != null) lag.put(replica.node(), bytes);
             }
-            all.put(group.group(), new Sample.GroupSample(group.end(), group.safeEnd(), lag));
+            all.put(shard.brokerName(), new Sample.ShardSample(shard.end(), shard.safeEnd(), lag));
         }
         return all;
     }
@@ -50,8 +51,8 @@ public final class Samples {
             long failedPerSecond,
             @Nullable Double p50Millis,
             @Nullable Double p99Millis,
-            Map<String, GroupSample> groups) {
+            @JsonProperty("groups") Map<String, ShardSample> shards) {
         /// Bytes by which each node's log is behind the leader's.
-        public record GroupSample(long end, long safeEnd, Map<String, Long> lag) {}
+        public record ShardSample(long end, long safeEnd, Map<String, Long> lag) {}
     }
 }

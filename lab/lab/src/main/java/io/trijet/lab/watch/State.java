@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab.watch;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.api.answer.LabAnswers.LabNode;
 import io.trijet.lab.watch.Samples.Sample;
 import java.util.List;
@@ -14,7 +15,7 @@ public record State(
         long atMillis,
         @Nullable String mode,
         Verdict verdict,
-        List<Group> groups,
+        @JsonProperty("groups") List<Shard> shards,
         List<LabNode> nodes,
         @Nullable Sample sample,
         List<Fault> faults,
@@ -40,8 +41,8 @@ public record State(
     public record Verdict(Level level, String text) {}
 
     /// One broker name. `leader` is null unless a node that answers now leads in the highest known term.
-    public record Group(
-            String group,
+    public record Shard(
+            @JsonProperty("group") String brokerName,
             String mode,
             @Nullable String leader,
             long term,

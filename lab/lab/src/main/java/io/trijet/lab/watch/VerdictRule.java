@@ -2,8 +2,8 @@
 package io.trijet.lab.watch;
 
 import io.trijet.lab.watch.Samples.Sample;
-import io.trijet.lab.watch.State.Group;
 import io.trijet.lab.watch.State.Level;
+import io.trijet.lab.watch.State.Shard;
 import io.trijet.lab.watch.State.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class VerdictRule {
         }
     }
 
-    public static Verdict verdict(ClusterSnapshot snapshot, List<Group> groups, Besides besides) {
+    public static Verdict verdict(ClusterSnapshot snapshot, List<Shard> shards, Besides besides) {
         if (snapshot.plan().isEmpty()) {
             return new Verdict(Level.IDLE, "There is no cluster yet: start one with ./trijet up, or with startMaster.");
         }
@@ -42,20 +42,20 @@ public final class VerdictRule {
                     Level.IDLE,
                     "The nodes are stopped because " + besides.standStill().get() + "; they restart afterwards.");
         if (isStopped) return new Verdict(Level.IDLE, "No node is running: start them.");
-        var leaderless = groups.stream().filter(group -> !group.isLed()).toList();
+        var leaderless = shards.stream().filter(shard -> !shard.isLed()).toList();
         if (!leaderless.isEmpty() && isStarting(snapshot, besides.faults()))
             return new Verdict(Level.STARTING, "Starting: " + whoAnswers(snapshot) + ".");
-        if (!leaderless.isEmpty()) return leaderless(snapshot, groups, leaderless, besides.faults());
-        var troubles = troubles(snapshot, groups, besides);
+        if (!leaderless.isEmpty()) return leaderless(snapshot, shards, leaderless, besides.faults());
+        var troubles = troubles(snapshot, shards, besides);
         if (!troubles.isEmpty()) {
             return new Verdict(
                     Level.DEGRADED,
                     "Degraded: " + String.join("; ", troubles) + ". Every broker name has a leader, "
-                            + inSync(snapshot, groups) + ".");
+                            + inSync(snapshot, shards) + ".");
         }
         return new Verdict(
                 Level.HEALTHY,
-                "Healthy: " + inSync(snapshot, groups)
+                "Healthy: " + inSync(snapshot, shards)
                         + besides.lastSwitch().map(VerdictRule::words).orElse("") + ".");
     }
 
@@ -74,10 +74,10 @@ public final class VerdictRule {
     }
 
     private static Verdict leaderless(
-            ClusterSnapshot snapshot, List<Group> groups, List<Group> leaderless, List<State.Fault> faults) {
-        var names = String.join(", ", leaderless.stream().map(Group::group).toList());
+            ClusterSnapshot snapshot, List<Shard> shards, List<Shard> leaderless, List<State.Fault> faults) {
+        var names = String.join(", ", leaderless.stream().map(Shard::brokerName).toList());
         var why = sentence(whyNobodyLeads(snapshot, faults));
-        boolean isAll = leaderless.size() == groups.size();
+        boolean isAll = leaderless.size() == shards.size();
         return isAll
                 ? new Verdict(Level.DOWN, "Down: no leader for " + names + ". " + why)
                 : new Verdict(
@@ -108,7 +108,7 @@ public final class VerdictRule {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 
-    private static List<String> troubles(ClusterSnapshot snapshot, List<Group> groups, Besides besides) {
+    private static List<String> troubles(ClusterSnapshot snapshot, List<Shard> shards, Besides besides) {
         var troubles = new ArrayList<String>();
         for (var fault : besides.faults()) troubles.add(fault.text());
         if (besides.areSendsInVain()) troubles.add("none of the lab's sends are acknowledged");
@@ -120,10 +120,10 @@ public final class VerdictRule {
             } else if (node.isDrained()) {
                 troubles.add(node.name() + " is drained and does not count toward a quorum until it is restarted");
             } else {
-                var behind = groups.stream()
-                        .filter(group -> group.replicas().stream()
+                var behind = shards.stream()
+                        .filter(shard -> shard.replicas().stream()
                                 .anyMatch(row -> row.node().equals(node.name()) && !row.inSync()))
-                        .map(Group::group)
+                        .map(Shard::brokerName)
                         .toList();
                 if (!behind.isEmpty()) troubles.add(node.name() + " is catching up on " + String.join(", ", behind));
                 node.shutBecause().ifPresent(why -> troubles.add(node.name() + " rejects clients: " + why));
@@ -133,8 +133,8 @@ public final class VerdictRule {
     }
 
     /// Of the group that has the fewest.
-    private static String inSync(ClusterSnapshot snapshot, List<Group> groups) {
-        long fewest = groups.stream().mapToLong(Group::inSync).min().orElse(0);
+    private static String inSync(ClusterSnapshot snapshot, List<Shard> shards) {
+        long fewest = shards.stream().mapToLong(Shard::inSync).min().orElse(0);
         return fewest + " of " + snapshot.nodes().size() + " in sync";
     }
 

@@ -3,8 +3,8 @@ package io.trijet.lab.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.lab.http.LabRoutes;
 import io.trijet.lab.http.LabServer;
-import io.trijet.lab.http.Routes;
 import io.trijet.lab.http.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,9 +32,9 @@ final class PageTest {
         server = TestServer.start(port, new Page("http://localhost:" + port), this::someRoutes);
     }
 
-    private void someRoutes(Routes routes) {
+    private void someRoutes(LabRoutes routes) {
         routes.getToRun("/run", true, _ -> runs.incrementAndGet());
-        Routes.Action any = _ -> Map.of();
+        LabRoutes.Action any = _ -> Map.of();
         routes.get("/v1/cluster", any);
         routes.get("/v1/nodes/{node}", any);
         routes.get("/v1/faults", any);

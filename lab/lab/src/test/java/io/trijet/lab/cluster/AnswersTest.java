@@ -4,7 +4,7 @@ package io.trijet.lab.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.AnswerJson;
-import io.trijet.api.answer.NodeAccount.ReplicaAccount;
+import io.trijet.api.answer.ReplicationReport.ReplicaReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class AnswersTest {
     @Test
     void of_what_a_node_says_of_a_replica_only_its_progress_is_told() {
-        var replica = new ReplicaAccount(
+        var replica = new ReplicaReport(
                 "n1",
                 "follower",
                 Optional.of(30L),
@@ -22,7 +22,7 @@ final class AnswersTest {
                 "UP",
                 "hears the leader",
                 0);
-        var progress = new Answers.GroupProgress("broker-a", "raft", "n0", 40, 20, List.of(replica));
+        var progress = new Answers.ShardProgress("broker-a", "raft", "n0", 40, 20, List.of(replica));
         assertThat(AnswerJson.text(progress))
                 .isEqualTo("{\"group\":\"broker-a\",\"mode\":\"raft\",\"leader\":\"n0\",\"end\":40,\"safeEnd\":20,"
                         + "\"replicas\":[{\"node\":\"n1\",\"role\":\"follower\",\"end\":30,\"flushed\":20,"

@@ -9,7 +9,7 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.relay.Flow;
 import io.trijet.harness.relay.Relays;
 import io.trijet.harness.relay.Relays.Direction;
-import io.trijet.lab.fault.Faults.Effect;
+import io.trijet.lab.fault.ActiveFaults.Effect;
 import io.trijet.lab.http.LabProblem;
 import io.trijet.lab.watch.EventLog;
 import io.trijet.lab.watch.Failovers;
@@ -30,16 +30,16 @@ final class FaultsTest {
     private final TreeSet<String> slow = new TreeSet<>();
     private final TreeSet<String> full = new TreeSet<>();
     private Optional<String> whyNotSlow = Optional.empty();
-    private final List<String> told = new ArrayList<>();
-    private final Faults faults = faults(Optional.of(new Relays()));
+    private final List<String> reported = new ArrayList<>();
+    private final ActiveFaults faults = faults(Optional.of(new Relays()));
 
-    private Faults faults(Optional<Relays> relays) {
-        var eventLog = new EventLog(1, event -> told.add(event.text()));
-        return new Faults(relays, new Nodes(), new LabHistory(new Failovers(), eventLog));
+    private ActiveFaults faults(Optional<Relays> relays) {
+        var eventLog = new EventLog(1, event -> reported.add(event.text()));
+        return new ActiveFaults(relays, new Nodes(), new LabHistory(new Failovers(), eventLog));
     }
 
     /// Nodes that run, and disks that are slow and full, in name only.
-    private final class Nodes implements Faults.Nodes {
+    private final class Nodes implements ActiveFaults.Nodes {
         @Override
         public void requireNode(String node) {
             if (!node.matches("n[0-2]")) throw new LabProblem(404, "node '" + node + "' does not exist", "n0, n1, n2");
@@ -51,9 +51,9 @@ final class FaultsTest {
         }
 
         @Override
-        public Effect inject(FaultWish wish) {
-            var node = wish.node();
-            return switch (wish.kind()) {
+        public Effect inject(FaultRequest request) {
+            var node = request.node();
+            return switch (request.kind()) {
                 case PAUSE, KILL -> {
                     running.remove(node);
                     yield new Effect(() -> !running.contains(node), () -> running.add(node));
@@ -67,7 +67,7 @@ final class FaultsTest {
                     yield new Effect(() -> true, () -> empty(node));
                 }
                 default -> {
-                    told.add("done: " + wish.kind());
+                    reported.add("done: " + request.kind());
                     yield new Effect(() -> false, () -> {});
                 }
             };
@@ -79,8 +79,8 @@ final class FaultsTest {
         }
     }
 
-    private static FaultWish wish(String kind, String node, String peer) {
-        return new FaultWish(
+    private static FaultRequest request(String kind, String node, String peer) {
+        return new FaultRequest(
                 LabFaultKind.parse(kind), node, peer.isEmpty() ? Optional.empty() : Optional.of(peer), 50, 5);
     }
 
@@ -100,18 +100,18 @@ final class FaultsTest {
     })
     void a_fault_concerns_the_directions_that_it_names(
             String kind, String node, String peer, boolean isCut, int delay, int loss) {
-        assertThat(wish(kind, node, peer).on(N0_TO_N1)).isEqualTo(new Flow.Setting(isCut, delay, loss));
+        assertThat(request(kind, node, peer).on(N0_TO_N1)).isEqualTo(new Flow.Setting(isCut, delay, loss));
     }
 
     @Test
     void healing_one_of_two_leaves_what_the_other_breaks() throws Exception {
-        var first = faults.inject(wish("cut", "n0", "n1"));
-        faults.inject(wish("isolate", "n1", ""));
+        var first = faults.inject(request("cut", "n0", "n1"));
+        faults.inject(request("isolate", "n1", ""));
         assertThat(faults.heal(first.id())).isEqualTo(1);
         assertThat(faults.links().of(N0_TO_N1).isCut()).isTrue();
         assertThat(faults.healAll()).isEqualTo(1);
         assertThat(faults.links().of(N0_TO_N1)).isEqualTo(Flow.Setting.UNTOUCHED);
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         "Fault: n0 is not heard by n1.",
                         "Fault: n1 is cut off from the other members.",
@@ -121,8 +121,8 @@ final class FaultsTest {
 
     @Test
     void a_paused_node_goes_on_when_healed_and_one_that_goes_on_by_other_means_is_no_fault() throws Exception {
-        faults.inject(wish("pause", "n0", ""));
-        faults.inject(wish("kill", "n1", ""));
+        faults.inject(request("pause", "n0", ""));
+        faults.inject(request("kill", "n1", ""));
         assertThat(running).containsExactly("n2");
         running.add("n1");
         assertThat(faults.active()).extracting(Fault::kind).containsExactly("pause");
@@ -135,15 +135,15 @@ final class FaultsTest {
 
     @Test
     void a_wiped_disk_is_no_state_that_could_be_healed() throws Exception {
-        faults.inject(wish("wipe", "n2", ""));
+        faults.inject(request("wipe", "n2", ""));
         assertThat(faults.active()).isEmpty();
-        assertThat(told).containsExactly("done: wipe", "Fault: n2 has lost its disk.");
+        assertThat(reported).containsExactly("done: wipe", "Fault: n2 has lost its disk.");
     }
 
     @ParameterizedTest
     @CsvSource({"cut, n0, ''", "cut, n0, n0", "cut, n0, n7", "cut, n7, n0", "melt, n0, ''"})
     void what_makes_no_sense_or_cannot_be_done_is_refused(String kind, String node, String peer) {
-        assertThatThrownBy(() -> faults.inject(wish(kind, node, peer))).isInstanceOf(LabProblem.class);
+        assertThatThrownBy(() -> faults.inject(request(kind, node, peer))).isInstanceOf(LabProblem.class);
         assertThat(faults.active()).isEmpty();
     }
 
@@ -160,15 +160,15 @@ final class FaultsTest {
         "loss, 1, 101, false"
     })
     void numbers_have_limits(String kind, int millis, int percent, boolean isTaken) throws Exception {
-        var wish = new FaultWish(LabFaultKind.parse(kind), "n0", Optional.empty(), millis, percent);
-        if (isTaken) assertThat(faults.inject(wish).kind()).isEqualTo(kind);
-        else assertThatThrownBy(() -> faults.inject(wish)).isInstanceOf(LabProblem.class);
+        var request = new FaultRequest(LabFaultKind.parse(kind), "n0", Optional.empty(), millis, percent);
+        if (isTaken) assertThat(faults.inject(request).kind()).isEqualTo(kind);
+        else assertThatThrownBy(() -> faults.inject(request)).isInstanceOf(LabProblem.class);
     }
 
     @Test
     void as_many_faults_as_may_are_active_and_one_more_is_refused() throws Exception {
-        for (int i = 0; i < Faults.MAXIMUM_ACTIVE; i++) faults.inject(wish("cut", "n0", "n1"));
-        assertThatThrownBy(() -> faults.inject(wish("cut", "n0", "n1")))
+        for (int i = 0; i < ActiveFaults.MAXIMUM_ACTIVE; i++) faults.inject(request("cut", "n0", "n1"));
+        assertThatThrownBy(() -> faults.inject(request("cut", "n0", "n1")))
                 .isInstanceOf(LabProblem.class)
                 .hasMessageContaining("32 faults");
     }
@@ -177,57 +177,59 @@ final class FaultsTest {
     void without_relays_it_is_said_what_cannot_be_broken_and_why() {
         var direct = faults(Optional.empty());
         assertThat(direct.choices())
-                .filteredOn(Faults.Choice::available)
-                .extracting(Faults.Choice::kind)
+                .filteredOn(ActiveFaults.Choice::available)
+                .extracting(ActiveFaults.Choice::kind)
                 .containsExactly("pause", "kill", "wipe", "slow-disk", "full-disk");
-        assertThatThrownBy(() -> direct.inject(wish("cut", "n0", "n1"))).hasMessageContaining("--no-faults");
+        assertThatThrownBy(() -> direct.inject(request("cut", "n0", "n1"))).hasMessageContaining("--no-faults");
     }
 
     @Test
     void what_the_machine_lacks_for_a_fault_is_said() {
-        assertThat(faults.choices()).allMatch(Faults.Choice::available);
+        assertThat(faults.choices()).allMatch(ActiveFaults.Choice::available);
         whyNotSlow = Optional.of("needs strace");
         assertThat(faults.choices())
                 .filteredOn(choice -> !choice.available())
-                .extracting(Faults.Choice::kind, Faults.Choice::why)
+                .extracting(ActiveFaults.Choice::kind, ActiveFaults.Choice::why)
                 .containsExactly(tuple("slow-disk", "needs strace"));
-        assertThatThrownBy(() -> faults.inject(wish("slow-disk", "n0", ""))).hasMessageContaining("needs strace");
+        assertThatThrownBy(() -> faults.inject(request("slow-disk", "n0", ""))).hasMessageContaining("needs strace");
         assertThat(slow).isEmpty();
     }
 
     @Test
     void a_disk_is_slow_until_it_is_healed_or_its_node_ends() throws Exception {
-        var first = faults.inject(wish("slow-disk", "n0", ""));
+        var first = faults.inject(request("slow-disk", "n0", ""));
         assertThat(first.text()).isEqualTo("n0 has a slow disk: each fsync takes 50 ms longer");
-        faults.inject(wish("slow-disk", "n1", ""));
-        assertThatThrownBy(() -> faults.inject(wish("slow-disk", "n0", ""))).hasMessageContaining("n0 has a slow disk");
+        faults.inject(request("slow-disk", "n1", ""));
+        assertThatThrownBy(() -> faults.inject(request("slow-disk", "n0", "")))
+                .hasMessageContaining("n0 has a slow disk");
         slow.remove("n1");
         assertThat(faults.active()).containsExactly(first);
-        assertThat(told)
+        assertThat(reported)
                 .as("one that is over by itself is told too, once")
                 .containsOnlyOnce("Healed: n1 has a slow disk: each fsync takes 50 ms longer.");
         faults.active();
         faults.heal(first.id());
         assertThat(slow).isEmpty();
         assertThat(faults.active()).isEmpty();
-        assertThat(told).hasSize(4).endsWith("Healed: n0 has a slow disk: each fsync takes 50 ms longer.");
+        assertThat(reported).hasSize(4).endsWith("Healed: n0 has a slow disk: each fsync takes 50 ms longer.");
     }
 
     @Test
     void a_full_disk_is_not_filled_again_nor_taken_away() throws Exception {
-        faults.inject(wish("full-disk", "n0", ""));
+        faults.inject(request("full-disk", "n0", ""));
         for (var kind : List.of("full-disk", "wipe"))
-            assertThatThrownBy(() -> faults.inject(wish(kind, "n0", ""))).hasMessageContaining("n0 has a full disk");
-        faults.inject(wish("wipe", "n1", ""));
-        assertThat(told).containsExactly("Fault: n0 has a full disk.", "done: wipe", "Fault: n1 has lost its disk.");
+            assertThatThrownBy(() -> faults.inject(request(kind, "n0", ""))).hasMessageContaining("n0 has a full disk");
+        faults.inject(request("wipe", "n1", ""));
+        assertThat(reported)
+                .containsExactly("Fault: n0 has a full disk.", "done: wipe", "Fault: n1 has lost its disk.");
     }
 
     @Test
     void who_does_not_run_is_started_before_disks_are_healed() throws Exception {
-        faults.inject(wish("full-disk", "n0", ""));
-        faults.inject(wish("kill", "n0", ""));
+        faults.inject(request("full-disk", "n0", ""));
+        faults.inject(request("kill", "n0", ""));
         assertThat(faults.healAll()).isEqualTo(2);
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         "Fault: n0 has a full disk.",
                         "Fault: n0 is killed.",
@@ -237,12 +239,12 @@ final class FaultsTest {
 
     @Test
     void what_could_not_be_healed_stays_a_fault() throws Exception {
-        var fault = faults.inject(wish("full-disk", "n0", ""));
+        var fault = faults.inject(request("full-disk", "n0", ""));
         running.remove("n0");
         assertThatThrownBy(() -> faults.heal(fault.id())).hasMessageContaining("n0 does not run");
         assertThat(faults.active()).containsExactly(fault);
         running.add("n0");
         assertThat(faults.heal(fault.id())).isEqualTo(1);
-        assertThat(told).containsExactly("Fault: n0 has a full disk.", "Healed: n0 has a full disk.");
+        assertThat(reported).containsExactly("Fault: n0 has a full disk.", "Healed: n0 has a full disk.");
     }
 }

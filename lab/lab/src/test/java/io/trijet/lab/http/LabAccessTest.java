@@ -42,8 +42,8 @@ final class LabAccessTest {
         boolean isLocal = InetAddress.ofLiteral(address).isLoopbackAddress();
         var call = new LabAccess.Call(isLocal, source, path, false, authorization);
         return new LabAccess(entrance, TestServer.NOBODY)
-                .refusal(call)
-                .map(AccessRule.Refusal::status)
+                .rejection(call)
+                .map(AccessRule.Rejection::status)
                 .orElse(0);
     }
 
@@ -87,8 +87,8 @@ final class LabAccessTest {
         var source = new RequestSource("10.0.0.5:8070", "", "", false, isPageUnknown, false);
         var call = new LabAccess.Call(false, source, "/challenge/level14/stopMaster", isChange, basic(TOKEN));
         assertThat(new LabAccess(gate, TestServer.NOBODY)
-                        .refusal(call)
-                        .map(AccessRule.Refusal::status)
+                        .rejection(call)
+                        .map(AccessRule.Rejection::status)
                         .orElse(0))
                 .isEqualTo(status);
     }
@@ -138,7 +138,7 @@ final class LabAccessTest {
         var authorization = user.isEmpty() ? "" : new Credentials(user, "secret").basic();
         var call = new LabAccess.Call(isLocal, source, "/v1/state", isChange, authorization);
         var access = new LabAccess(new ListenAddress("0.0.0.0", Optional.empty()), users);
-        assertThat(access.refusal(call).map(AccessRule.Refusal::status).orElse(0))
+        assertThat(access.rejection(call).map(AccessRule.Rejection::status).orElse(0))
                 .isEqualTo(status);
     }
 
@@ -216,9 +216,9 @@ final class LabAccessTest {
             assertThat(server).isNotNull();
             var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/v1/x"))
                     .POST(HttpRequest.BodyPublishers.noBody());
-            var refused = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            assertThat(refused.statusCode()).isEqualTo(401);
-            assertThat(refused.headers().firstValue("WWW-Authenticate").orElse(""))
+            var rejected = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            assertThat(rejected.statusCode()).isEqualTo(401);
+            assertThat(rejected.headers().firstValue("WWW-Authenticate").orElse(""))
                     .startsWith("Basic");
             var right = request.header("Authorization", basic(TOKEN)).build();
             assertThat(client.send(right, HttpResponse.BodyHandlers.ofString()).body())

@@ -14,7 +14,7 @@ final class GaugeTest {
 
     @Test
     void each_mode_has_its_part_and_each_pass_its_part_of_that() {
-        var gauge = new Gauge(new Comparing(List.of("async", "raft"), 100, 1_024, true));
+        var gauge = new Gauge(new ComparisonOptions(List.of("async", "raft"), 100, 1_024, true));
         assertThat(gauge.percent()).isZero();
         gauge.line("{\"type\":\"step\",\"step\":\"speed\"}");
         gauge.line(progress("measure", 50));
@@ -31,7 +31,7 @@ final class GaugeTest {
 
     @Test
     void without_a_crash_the_speed_pass_is_all() {
-        var gauge = new Gauge(new Comparing(List.of("raft"), 100, 1_024, false));
+        var gauge = new Gauge(new ComparisonOptions(List.of("raft"), 100, 1_024, false));
         gauge.line(progress("measure", 50));
         assertThat(gauge.percent()).isEqualTo(50);
     }

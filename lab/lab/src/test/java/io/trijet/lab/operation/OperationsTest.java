@@ -101,14 +101,14 @@ final class OperationsTest {
         var first = operations.start("verify", "reading", _ -> "x");
         end(first.id());
         var gate = new CountDownLatch(1);
-        var told = new CountDownLatch(1);
+        var reported = new CountDownLatch(1);
         var second = operations.start("bug-1", "what is left?", progress -> {
-            progress.tell("naive: one node");
-            told.countDown();
+            progress.report("naive: one node");
+            reported.countDown();
             gate.await();
             return "seen";
         });
-        told.await();
+        reported.await();
         assertThat(operations.all()).extracting(Operation::text).containsExactly("reading", "naive: one node");
         assertThat(heard.getLast().state()).isEqualTo(State.RUNNING);
         gate.countDown();

@@ -36,7 +36,7 @@ final class ToolRunnerTest {
         public void measuredBy(IntSupplier percent) {}
 
         @Override
-        public void tell(String text) {}
+        public void report(String text) {}
 
         @Override
         public void onCancel(Runnable how) {}

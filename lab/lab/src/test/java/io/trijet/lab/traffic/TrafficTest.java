@@ -18,9 +18,9 @@ final class TrafficTest {
         try (var traffic = Traffic.start(this::sendUntilAllowedToEnd, trouble -> {})) {
             assertThat(traffic.pause()).isFalse();
             traffic.resume();
-            traffic.set(new Traffic.Wish(10, 100));
+            traffic.set(new Traffic.Options(10, 100));
             began.acquire();
-            traffic.set(Traffic.Wish.NONE);
+            traffic.set(Traffic.Options.NONE);
             assertThat(traffic.pause()).isTrue();
             traffic.resume();
             mayEnd.release();

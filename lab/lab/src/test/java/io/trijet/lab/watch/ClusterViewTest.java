@@ -3,7 +3,7 @@ package io.trijet.lab.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterShape;
@@ -35,14 +35,14 @@ final class ClusterViewTest {
                     plan.nodes().get(i),
                     runs ? "running" : "stopped",
                     runs ? Optional.of(7L) : Optional.empty(),
-                    answers ? Optional.of(account(plan.firstGroup(), nodes[i].split(" ", 2))) : Optional.empty()));
+                    answers ? Optional.of(account(plan.firstBrokerName(), nodes[i].split(" ", 2))) : Optional.empty()));
         }
         return new ClusterView(1, plan, views);
     }
 
-    private static NodeAccount account(String group, String[] words) {
-        return NodeAccount.of(JsonMapper.shared()
-                .readTree("{\"groups\":[{\"group\":\"" + group + "\",\"role\":\"" + words[0]
+    private static ReplicationReport account(String brokerName, String[] words) {
+        return ReplicationReport.of(JsonMapper.shared()
+                .readTree("{\"groups\":[{\"group\":\"" + brokerName + "\",\"role\":\"" + words[0]
                         + "\",\"term\":1,\"changes\":[{\"change\":\"" + words[1] + "\"}]}]}"));
     }
 

@@ -3,7 +3,7 @@ package io.trijet.lab.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.SwitchTimes.Account;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +32,11 @@ final class FailoversTest {
                     "why",
                     parts.length > 3 ? parts[3] : ""));
         }
-        var group = Map.of("role", role, "term", term, "changes", rows);
+        var shard = Map.of("role", role, "term", term, "changes", rows);
         return new Account(
                 node,
-                NodeAccount.of(JSON.valueToTree(Map.of("groups", List.of(group))))
-                        .groups()
+                ReplicationReport.of(JSON.valueToTree(Map.of("groups", List.of(shard))))
+                        .shards()
                         .getFirst());
     }
 

@@ -11,7 +11,7 @@ final class LeaderRuleTest {
 
     private Optional<String> leader(Looks looks, long atMillis) {
         snapshot = snapshot.next(looks.at(atMillis));
-        return GroupRule.leader(snapshot, Looks.GROUP).map(ClusterSnapshot.Node::name);
+        return ShardRule.leader(snapshot, Looks.BROKER_NAME).map(ClusterSnapshot.Node::name);
     }
 
     @Test
@@ -66,10 +66,10 @@ final class LeaderRuleTest {
     void a_group_has_at_most_one_row_that_says_leader() {
         var looks = Looks.healthy().leads("n1", 2, "n1", "n2");
         leader(looks, 1_000);
-        assertThat(GroupRule.groups(snapshot)).singleElement().satisfies(group -> {
-            assertThat(group.leader()).isEqualTo("n1");
-            assertThat(group.term()).isEqualTo(2);
-            assertThat(group.replicas()).extracting(State.Replica::role).containsExactly("", "leader", "follower");
+        assertThat(ShardRule.shards(snapshot)).singleElement().satisfies(shard -> {
+            assertThat(shard.leader()).isEqualTo("n1");
+            assertThat(shard.term()).isEqualTo(2);
+            assertThat(shard.replicas()).extracting(State.Replica::role).containsExactly("", "leader", "follower");
         });
     }
 
@@ -78,7 +78,7 @@ final class LeaderRuleTest {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         leader(looks.silent("n2"), 4_000);
-        assertThat(GroupRule.groups(snapshot).getFirst().replicas().getLast()).satisfies(row -> {
+        assertThat(ShardRule.shards(snapshot).getFirst().replicas().getLast()).satisfies(row -> {
             assertThat(row.ageMillis()).isEqualTo(3_000);
             assertThat(row.role()).isEmpty();
             assertThat(row.inSync()).isFalse();
@@ -92,7 +92,7 @@ final class LeaderRuleTest {
         leader(looks, 1_000);
         looks.process("n0", "stopped", 1).leadsAt(100, "n1", 2, "n1", "n2");
         leader(looks, 2_000);
-        assertThat(GroupRule.groups(snapshot).getFirst().replicas().getFirst()).satisfies(row -> {
+        assertThat(ShardRule.shards(snapshot).getFirst().replicas().getFirst()).satisfies(row -> {
             assertThat(row.end()).isEqualTo(120);
             assertThat(row.lagBytes()).isZero();
         });

@@ -2,7 +2,7 @@
 package io.trijet.lab.watch;
 
 import io.trijet.api.answer.AnswerJson;
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterShape;
@@ -20,10 +20,10 @@ import java.util.TreeSet;
 /// Observations of a cluster that a test makes up: three nodes, one broker name,
 /// each node running and silent unless told.
 final class Looks {
-    static final String GROUP = "broker-a";
+    static final String BROKER_NAME = "broker-a";
 
     private final ClusterPlan plan;
-    private final Map<String, Optional<NodeAccount>> accounts = new TreeMap<>();
+    private final Map<String, Optional<ReplicationReport>> accounts = new TreeMap<>();
     private final Map<String, String> processes = new TreeMap<>();
     private final Map<String, Long> pids = new TreeMap<>();
     private long rowsEnd = 120;
@@ -104,9 +104,9 @@ final class Looks {
             boolean isInSync = account.inSync().contains(each.name());
             rows.add(Map.of("node", each.name(), "end", rowsEnd, "flushed", 110L, "lagBytes", 0L, "inSync", isInSync));
         }
-        var group = Map.of(
+        var shard = Map.of(
                 "group",
-                GROUP,
+                BROKER_NAME,
                 "role",
                 account.role(),
                 "term",
@@ -125,8 +125,8 @@ final class Looks {
                 "drained",
                 drained.contains(node),
                 "groups",
-                List.of(group));
-        accounts.put(node, Optional.of(NodeAccount.of(AnswerJson.MAPPER.valueToTree(answer))));
+                List.of(shard));
+        accounts.put(node, Optional.of(ReplicationReport.of(AnswerJson.MAPPER.valueToTree(answer))));
         return this;
     }
 

@@ -26,7 +26,7 @@ final class VerdictRuleTest {
     }
 
     private static State.Verdict verdict(ClusterSnapshot snapshot, Besides besides) {
-        return VerdictRule.verdict(snapshot, GroupRule.groups(snapshot), besides);
+        return VerdictRule.verdict(snapshot, ShardRule.shards(snapshot), besides);
     }
 
     private static Besides withFault(State.Fault fault) {

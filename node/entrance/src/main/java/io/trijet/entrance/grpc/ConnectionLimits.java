@@ -173,7 +173,9 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         if (incompleteNanos > limits.frameDeadline().toNanos())
             close(ServerMetric.CLIENT_FRAMES_SLOW, "a request did not complete within " + limits.frameDeadline());
         else if (silentNanos > PATIENCE_NANOS && loop.hasWaitingRequests())
-            close(ServerMetric.CLIENT_INBOUND_FULL, "an incomplete request holds memory that other requests are waiting for");
+            close(
+                    ServerMetric.CLIENT_INBOUND_FULL,
+                    "an incomplete request holds memory that other requests are waiting for");
     }
 
     /// A connection without calls is closed when it is idle. One with calls is pinged, and closed if it stays silent.
@@ -198,7 +200,8 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     private void close(Metric metric, String why) {
         if (!connection.context().channel().isOpen()) return;
         loop.meter().add(metric, 1);
-        loop.refusals().refused("client connection closed", connection.client().remote(), why);
+        loop.rejections()
+                .rejected("client connection closed", connection.client().remote(), why);
         connection.closeNow();
     }
 }

@@ -75,7 +75,8 @@ final class GrpcCall implements Responder {
     private boolean isWithinLimits(int ofConnection, int ofLoop) {
         var limits = connection.loop().limits();
         if (ofLoop > limits.calls())
-            rejectAsBusy("this node has " + limits.calls() + " calls in progress, the maximum for its heap (TRIJET_NODE_HEAP)");
+            rejectAsBusy("this node has " + limits.calls()
+                    + " calls in progress, the maximum for its heap (TRIJET_NODE_HEAP)");
         else if (ofConnection > limits.connectionCalls())
             reject(
                     Code.TOO_MANY_REQUESTS,

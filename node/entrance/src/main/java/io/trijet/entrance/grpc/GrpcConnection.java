@@ -22,7 +22,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
-import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.GrpcClientConnection;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.SequencedSet;
@@ -45,7 +45,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private static final long LEAVING_PING = 1;
 
     private final GrpcConnections loop;
-    private final ClientConnection client;
+    private final GrpcClientConnection client;
     private final Http2Connection.PropertyKey callKey;
     private final SequencedSet<GrpcCall> calls = new LinkedHashSet<>();
     private final ConnectionLimits limits;
@@ -58,7 +58,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
             Http2ConnectionEncoder encoder,
             Http2Settings settings,
             GrpcConnections loop,
-            ClientConnection client) {
+            GrpcClientConnection client) {
         super(decoder, encoder, settings);
         this.loop = loop;
         this.client = client;
@@ -77,17 +77,17 @@ final class GrpcConnection extends Http2ConnectionHandler {
         });
     }
 
-    static GrpcConnection of(GrpcConnections loop, ClientConnection client) {
+    static GrpcConnection of(GrpcConnections loop, GrpcClientConnection client) {
         return new Builder(loop, client).build();
     }
 
     private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<GrpcConnection, Builder> {
         private final GrpcConnections loop;
-        private final ClientConnection client;
+        private final GrpcClientConnection client;
 
         /// HTTP/2's own limit on streams is not used: above it clients let calls wait without a word, sends behind
         /// long polls. Nor is that on resets: a client resets all calls whose deadline passes in a failover.
-        Builder(GrpcConnections loop, ClientConnection client) {
+        Builder(GrpcConnections loop, GrpcClientConnection client) {
             this.loop = loop;
             this.client = client;
             var http2 = new DefaultHttp2Connection(true);
@@ -144,7 +144,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         return Objects.requireNonNull(context, "not in a pipeline yet");
     }
 
-    ClientConnection client() {
+    GrpcClientConnection client() {
         return client;
     }
 

@@ -5,7 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.grpc.wire.Code;
 import io.trijet.runtime.metrics.ServerMetric;
-import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.text.RejectionLog;
 import io.trijet.session.call.CallService;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ final class GrpcConnections {
     private final GrpcLimits limits;
     private final Clock clock;
     private final Meter meter;
-    private final RefusalLog refusals;
+    private final RejectionLog rejections;
     /// Two budgets, so that ordinary messages do not wait behind large ones.
     private final MessageBudget smallMessages;
     private final MessageBudget largeMessages;
@@ -35,7 +35,7 @@ final class GrpcConnections {
         this.limits = limits;
         this.clock = clock;
         this.meter = meter;
-        refusals = new RefusalLog(LoggerFactory.getLogger(GrpcConnections.class), clock);
+        rejections = new RejectionLog(LoggerFactory.getLogger(GrpcConnections.class), clock);
         smallMessages = new MessageBudget(limits.admittedBytes());
         largeMessages = new MessageBudget(limits.admittedBytes());
     }
@@ -85,7 +85,8 @@ final class GrpcConnections {
                     .orElseThrow()
                     .reject(
                             Code.TOO_MANY_REQUESTS,
-                            "too many requests are waiting to be read (unfinished-limit = " + limits.connections().unfinishedBytes() + "); send fewer at once");
+                            "too many requests are waiting to be read (unfinished-limit = "
+                                    + limits.connections().unfinishedBytes() + "); send fewer at once");
         }
     }
 
@@ -123,7 +124,7 @@ final class GrpcConnections {
         return meter;
     }
 
-    RefusalLog refusals() {
-        return refusals;
+    RejectionLog rejections() {
+        return rejections;
     }
 }

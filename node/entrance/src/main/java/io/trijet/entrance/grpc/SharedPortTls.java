@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.trijet.entrance.remoting.ProxyHeader;
-import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.GrpcClientConnection;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +84,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
     private void makeWay(ChannelHandlerContext ctx, boolean isTls) {
         var remote = ProxyHeader.clientOf(ctx.channel());
         ctx.pipeline()
-                .addLast(GrpcConnection.of(loop, new ClientConnection(remote, isTls)))
+                .addLast(GrpcConnection.of(loop, new GrpcClientConnection(remote, isTls)))
                 .remove(this);
     }
 }

@@ -57,7 +57,8 @@ public final class MemberWatch {
     private static Optional<String> text(LeadershipChange change, ReplicationView shard, boolean isStart) {
         var whom = change.whom().map(NodeId::name).orElse("nobody");
         return switch (change.kind()) {
-            case LEADS, FOLLOWS -> Optional.of(whom + " is the leader of " + shard.shard() + " in term " + change.term());
+            case LEADS, FOLLOWS ->
+                Optional.of(whom + " is the leader of " + shard.shard() + " in term " + change.term());
             case HANDED_OVER ->
                 Optional.of(shard.self().name() + " has transferred leadership of " + shard.shard()
                         + (change.why().isEmpty() ? "" : ": " + change.why()));

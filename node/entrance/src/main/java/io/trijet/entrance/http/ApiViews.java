@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.Change;
-import io.trijet.api.answer.NodeAccount.Damage;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.api.answer.NodeAccount.ReplicaAccount;
 import io.trijet.api.answer.NodeRows.ClientRow;
 import io.trijet.api.answer.NodeRows.ConsumerRow;
 import io.trijet.api.answer.NodeRows.QueueRow;
 import io.trijet.api.answer.NodeRows.TopicRow;
 import io.trijet.api.answer.NodeStatus;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.Change;
+import io.trijet.api.answer.ReplicationReport.Damage;
+import io.trijet.api.answer.ReplicationReport.ReplicaReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
 import io.trijet.environment.NodeId;
@@ -53,7 +54,7 @@ final class ApiViews {
                 shutBecause,
                 facts.addresses(),
                 otherHosts(facts),
-                view.map(ApiViews::refusedSends).orElse(Map.of()));
+                view.map(ApiViews::rejectedSends).orElse(Map.of()));
     }
 
     /// Where members on other machines are. Those on this one have other ports, which nobody here knows.
@@ -72,17 +73,17 @@ final class ApiViews {
     }
 
     /// Rejected sends since the node started, by reason; the senders of the `oneWay` ones got no response.
-    private static Map<String, Long> refusedSends(NodeView view) {
+    private static Map<String, Long> rejectedSends(NodeView view) {
         var counts = new TreeMap<String, Long>();
         view.counters().forEach((name, count) -> {
-            if (name.startsWith(NodeView.REFUSED_SENDS))
-                counts.put(name.substring(NodeView.REFUSED_SENDS.length()), count);
+            if (name.startsWith(NodeView.REJECTED_SENDS))
+                counts.put(name.substring(NodeView.REJECTED_SENDS.length()), count);
         });
         return counts;
     }
 
-    static NodeAccount replication(NodeView view, Health health, NodeAccount.ZoneAccount zones) {
-        return new NodeAccount(
+    static ReplicationReport replication(NodeView view, Health health, ReplicationReport.ZoneReport zones) {
+        return new ReplicationReport(
                 NodeStatus.doors(view.shutBecause().isEmpty()),
                 view.shutBecause(),
                 view.drained(),
@@ -95,9 +96,9 @@ final class ApiViews {
                 Optional.of(zones));
     }
 
-    private static GroupAccount replication(ShardView shard) {
+    private static ShardReport replication(ShardView shard) {
         var view = shard.replication();
-        return new GroupAccount(
+        return new ShardReport(
                 view.shard(),
                 word(view.mode()),
                 view.leadership().term(),
@@ -123,7 +124,8 @@ final class ApiViews {
                 range.until(),
                 range.why(),
                 mode == ReplicationMode.SINGLE
-                        ? "there is no other replica, so the affected messages are not served." + " If a backup has them, restore it into another directory and resend them"
+                        ? "there is no other replica, so the affected messages are not served."
+                                + " If a backup has them, restore it into another directory and resend them"
                         : "none needed: the range is fetched as soon as another node that has it is reachable");
     }
 
@@ -137,12 +139,12 @@ final class ApiViews {
     }
 
     /// Only a follower and its leader know the follower's position; other nodes do not report stale values.
-    private static ReplicaAccount replica(ReplicaView replica, ReplicationView view) {
+    private static ReplicaReport replica(ReplicaView replica, ReplicationView view) {
         var known = Optional.of(replica)
                 .filter(one -> view.leadership() instanceof Leadership.Leading
                         || one.node().equals(view.self())
                         || view.leader().equals(Optional.of(one.node())));
-        return new ReplicaAccount(
+        return new ReplicaReport(
                 replica.node().name(),
                 replica.role(),
                 known.map(ReplicaView::end),
@@ -155,12 +157,14 @@ final class ApiViews {
     }
 
     /// A replica in a table of all groups.
-    record ReplicaRow(String group, @JsonUnwrapped ReplicaAccount replica) {}
+    record ReplicaRow(
+            @JsonProperty("group") String brokerName,
+            @JsonUnwrapped ReplicaReport replica) {}
 
     static List<ReplicaRow> replicaRows(NodeView view) {
         return view.shards().stream()
                 .map(ApiViews::replication)
-                .flatMap(group -> group.replicas().stream().map(replica -> new ReplicaRow(group.group(), replica)))
+                .flatMap(shard -> shard.replicas().stream().map(replica -> new ReplicaRow(shard.brokerName(), replica)))
                 .toList();
     }
 

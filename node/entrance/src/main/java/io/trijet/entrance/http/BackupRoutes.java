@@ -12,8 +12,8 @@ import io.trijet.api.answer.LogAnswers.LeaderEnd;
 import io.trijet.api.answer.LogAnswers.LogExtent;
 import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
@@ -75,7 +75,10 @@ final class BackupRoutes {
             case ConfirmedEnd.At(long position) -> new LeaderEnd(position);
             case ConfirmedEnd.NoLeader() ->
                 throw new Problem(
-                        503, "No leader", "this node cannot reach a leader of " + shard, "use another node, or try again");
+                        503,
+                        "No leader",
+                        "this node cannot reach a leader of " + shard,
+                        "use another node, or try again");
             case ConfirmedEnd.Unsupported() ->
                 throw new Problem(
                         404,
@@ -99,11 +102,11 @@ final class BackupRoutes {
 
     private void records(ServerRequest request, ServerResponse response) {
         var piece = queries.backupPiece(shard(request), ControlApi.position(request, "from"));
-        refuseDeleted(piece);
+        rejectDeleted(piece);
         response.header(HeaderNames.CONTENT_TYPE, BYTES).send(piece.records().toArray(ValueLayout.JAVA_BYTE));
     }
 
-    private static void refuseDeleted(BackupPiece piece) {
+    private static void rejectDeleted(BackupPiece piece) {
         long start = piece.start().position();
         if (piece.from() < start)
             throw new Problem(
@@ -116,13 +119,13 @@ final class BackupRoutes {
     private void kept(ServerRequest request, ServerResponse response) {
         var point = new KeptPoint(ControlApi.position(request, "after"), ControlApi.position(request, "record"), (int)
                 ControlApi.position(request, "checksum"));
-        var ask = new KeptAsk(
+        var ask = new KeptFetchRequest(
                 point,
                 ControlApi.position(request, "until"),
                 ControlApi.position(request, "file"),
                 ControlApi.position(request, "offset"));
         var body = switch (queries.kept(shard(request), ask)) {
-            case KeptAnswer.Piece piece ->
+            case KeptFetchResponse.Piece piece ->
                 ByteBuffer.allocate(
                                 Math.toIntExact(3 * Long.BYTES + piece.bytes().byteSize()))
                         .putLong(piece.file())
@@ -130,16 +133,19 @@ final class BackupRoutes {
                         .putLong(piece.offset())
                         .put(piece.bytes().asByteBuffer())
                         .array();
-            case KeptAnswer.Whole(long end) when end >= ask.until() -> new byte[0];
-            case KeptAnswer.Whole _ ->
+            case KeptFetchResponse.Whole(long end) when end >= ask.until() -> new byte[0];
+            case KeptFetchResponse.Whole _ ->
                 throw new Problem(
                         503,
                         "Not ready",
                         "the node is still writing, repairing or fetching the next files of kept messages",
                         "try again in a moment");
-            case KeptAnswer.Unknown _ ->
+            case KeptFetchResponse.Unknown _ ->
                 throw new Problem(
-                        410, "Deleted", "this node does not have the last kept message that the caller has", "repeat the request without 'record'");
+                        410,
+                        "Deleted",
+                        "this node does not have the last kept message that the caller has",
+                        "repeat the request without 'record'");
         };
         response.header(HeaderNames.CONTENT_TYPE, BYTES).send(body);
     }

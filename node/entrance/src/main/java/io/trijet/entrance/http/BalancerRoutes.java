@@ -43,8 +43,8 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     }
 
     private Verdict forClients() {
-        var refusal = queries.refusesClients();
-        if (refusal.isPresent()) return new Verdict(503, refusal.get());
+        var rejection = queries.rejectsClients();
+        if (rejection.isPresent()) return new Verdict(503, rejection.get());
         var node = queries.known().parts();
         return node.requests().moves().isAvoided()
                 ? new Verdict(
@@ -55,8 +55,8 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     }
 
     private Verdict forLeader(String name) {
-        var refusal = queries.refusesClients();
-        if (refusal.isPresent()) return new Verdict(503, refusal.get());
+        var rejection = queries.rejectsClients();
+        if (rejection.isPresent()) return new Verdict(503, rejection.get());
         var node = queries.known().parts();
         int number = node.config().shardNumber(name);
         if (number < 0)

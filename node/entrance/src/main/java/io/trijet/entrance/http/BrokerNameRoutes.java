@@ -75,7 +75,8 @@ final class BrokerNameRoutes {
                     request.remotePeer().host(),
                     request.remotePeer().port());
             queries.changeNodes(nodes.get().withShard(name)).ifPresent(why -> {
-                throw new Problem(409, "Broker name not added", why, "GET /v1/broker-names lists the existing broker names");
+                throw new Problem(
+                        409, "Broker name not added", why, "GET /v1/broker-names lists the existing broker names");
             });
         }
         send(response, names());

@@ -90,7 +90,7 @@ final class ChecksumRoute {
                 Thread.currentThread().interrupt();
                 throw Problem.notYet();
             } catch (ExecutionException e) {
-                if (e.getCause() instanceof Problem refused) throw refused;
+                if (e.getCause() instanceof Problem rejected) throw rejected;
                 throw new IllegalStateException("only a Problem can complete this future exceptionally", e);
             }
         }
@@ -106,9 +106,9 @@ final class ChecksumRoute {
         }
 
         @Override
-        public void refused(String why) {
-            answer.completeExceptionally(
-                    new Problem(409, "One at a time", why, "wait for it to finish, or request the same range to share its result"));
+        public void rejected(String why) {
+            answer.completeExceptionally(new Problem(
+                    409, "One at a time", why, "wait for it to finish, or request the same range to share its result"));
         }
 
         @Override

@@ -99,7 +99,7 @@ final class ClusterQueries {
     /// Reads from this node's replica, whether or not it is the leader. Without a local replica, the leader reads.
     QueuePage page(String shard, QueuePage.Wanted wanted) {
         if (!isKept(shard))
-            return answer(shard, RequestCode.READ_QUEUE, QueuePageHandler.question(wanted))
+            return answer(shard, RequestCode.READ_QUEUE, QueuePageHandler.request(wanted))
                     .filter(answer -> answer.code() == ResponseCode.SUCCESS)
                     .map(QueuePageHandler::read)
                     .orElseThrow(() -> unanswered(shard));
@@ -182,9 +182,9 @@ final class ClusterQueries {
                 .map(Frame::body);
     }
 
-    private static <T> CompletableFuture<Optional<T>> asked(Duration patience, Consumer<Consumer<T>> question) {
+    private static <T> CompletableFuture<Optional<T>> asked(Duration patience, Consumer<Consumer<T>> query) {
         var answer = new CompletableFuture<Optional<T>>();
-        question.accept(heard -> answer.complete(Optional.of(heard)));
+        query.accept(heard -> answer.complete(Optional.of(heard)));
         return answer.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -78,7 +78,8 @@ final class ConfigRoutes {
         var who = body.path("who").asString("");
         if (SettingScope.parse(who).filter(scope -> scope.kind().hasQuotas()).isEmpty())
             throw Problem.wrongParameter(
-                    "'" + who + "' is not a quota entity", "'who' must be user:NAME, client:ID, topic:NAME or group:NAME");
+                    "'" + who + "' is not a quota entity",
+                    "'who' must be user:NAME, client:ID, topic:NAME or group:NAME");
         var set = new TreeMap<String, String>();
         var removed = new ArrayList<String>();
         for (var limit : body.path("limits").properties()) {

@@ -169,22 +169,22 @@ final class ConsoleRoutes {
     /// Of the group that `consumer` names, if any.
     private CallerAccess access(ServerRequest request) {
         var person = logins.session(request).map(Person::name);
-        var why = refusal(() -> access.checkMessages(request));
+        var why = rejection(() -> access.checkMessages(request));
         if (why.isEmpty()) return new CallerAccess(true, "", true, true, person);
         var group = request.query().first("consumer").asOptional();
         return new CallerAccess(
                 false,
                 why.get(),
-                group.filter(name -> refusal(() -> access.checkDeadLetters(request, name))
+                group.filter(name -> rejection(() -> access.checkDeadLetters(request, name))
                                 .isEmpty())
                         .isPresent(),
-                group.filter(name -> refusal(() -> access.checkGroupChange(request, name, List.of()))
+                group.filter(name -> rejection(() -> access.checkGroupChange(request, name, List.of()))
                                 .isEmpty())
                         .isPresent(),
                 person);
     }
 
-    private static Optional<String> refusal(Runnable check) {
+    private static Optional<String> rejection(Runnable check) {
         try {
             check.run();
             return Optional.empty();
@@ -202,7 +202,8 @@ final class ConsoleRoutes {
         if (consumer.isEmpty() || id.isEmpty() || !times.isInt())
             throw Problem.wrongParameter(
                     "consumer, id or sentAgain is missing",
-                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0}," + " with the values from GET /v1/console/dead-letters");
+                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0},"
+                            + " with the values from GET /v1/console/dead-letters");
         LOG.info(
                 "dead letter redrive requested group={} id={} remote={}",
                 consumer,
@@ -212,18 +213,18 @@ final class ConsoleRoutes {
         send(response, deadLetters.sendAgain(consumer, id, times.intValue()));
     }
 
-    private static ListPart part(ServerRequest request, int mostRows) {
+    private static ListPart part(ServerRequest request, int maxRows) {
         var query = request.query();
         return new ListPart(
                 query.first("search").orElse("").strip(),
                 query.first("sort").orElse(""),
                 number(request, "from", 0, 0, Integer.MAX_VALUE),
-                number(request, "limit", LISTED, 1, mostRows));
+                number(request, "limit", LISTED, 1, maxRows));
     }
 
-    private static int number(ServerRequest request, String name, int usual, int least, int most) {
+    private static int number(ServerRequest request, String name, int usual, int min, int max) {
         if (request.query().first(name).isEmpty()) return usual;
-        return Math.clamp(ControlApi.position(request, name), least, most);
+        return Math.clamp(ControlApi.position(request, name), min, max);
     }
 
     private static String required(ServerRequest request, String name) {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 final class ConsumerGroups {
     /// For one page of the list: questions to members share their room with the requests that are forwarded for
     /// clients.
-    private static final int MAX_QUESTIONS = 500;
+    private static final int MAX_QUERIES = 500;
     /// Retries last.
     private static final Comparator<ConsumedQueue> BY_TOPIC = Comparator.comparing(
                     (ConsumedQueue queue) -> Names.isRetryTopic(queue.topic()))
@@ -52,8 +52,7 @@ final class ConsumerGroups {
     }
 
     /// Queries about one group, all sent at once.
-    private record Questions(
-            String group, Pending<GroupMembers> members, Map<String, Pending<ConsumeStats>> progress) {}
+    private record Queries(String group, Pending<GroupMembers> members, Map<String, Pending<ConsumeStats>> progress) {}
 
     /// A page of groups, unless asked otherwise those with the most to read first.
     ConsumerList list(ListPart part) {
@@ -72,12 +71,12 @@ final class ConsumerGroups {
                         Comparator.comparingLong(name -> TopicPages.messages(view, Names.deadLetterTopic(name)))));
         var throttled = new MemberSurvey(cluster, view).ofThrottled();
         var asked = part.page(part.sorted(found, orders)).stream()
-                .map(name -> questions(view, name))
+                .map(name -> queries(view, name))
                 .toList();
         int replicas = view.shards().stream()
                 .mapToInt(shard -> shard.replication().voters().now().size())
                 .sum();
-        var left = new AtomicInteger(MAX_QUESTIONS / Math.max(1, replicas));
+        var left = new AtomicInteger(MAX_QUERIES / Math.max(1, replicas));
         var answers = asked.stream()
                 .map(each -> new Answers(view, each, isLate -> isLate && left.getAndDecrement() > 0))
                 .toList();
@@ -92,7 +91,7 @@ final class ConsumerGroups {
         var view = node.requiredView();
         require(view, group);
         var throttled = new MemberSurvey(cluster, view).ofThrottled();
-        return new Answers(view, questions(view, group), _ -> true).page(throttled.get());
+        return new Answers(view, queries(view, group), _ -> true).page(throttled.get());
     }
 
     static void require(NodeView view, String group) {
@@ -104,7 +103,7 @@ final class ConsumerGroups {
                     "trijet group list, or GET /v1/console/consumers, lists the groups");
     }
 
-    private Questions questions(NodeView view, String group) {
+    private Queries queries(NodeView view, String group) {
         var members = cluster.askMember(
                 view.self(),
                 view.shards().getFirst().name(),
@@ -120,28 +119,30 @@ final class ConsumerGroups {
                             RequestCode.GET_CONSUME_STATS,
                             Fields.of("consumerGroup", group),
                             ConsumeStats::fromJson));
-        return new Questions(group, members, progress);
+        return new Queries(group, members, progress);
     }
 
     /// One queue as the group has read it. `waitingSince` is when its oldest message was stored.
     private record Progress(MessageQueue queue, ConsumeStats.Progress told, Optional<Long> waitingSince) {}
 
     /// Empty if a broker name did not answer: part of a sum would look like all of it.
-    private Optional<List<Progress>> progress(Questions asked) {
+    private Optional<List<Progress>> progress(Queries asked) {
         var found = new ArrayList<Progress>();
         for (var entry : asked.progress().entrySet()) {
             var stats = entry.getValue().await();
             if (stats.isEmpty()) return Optional.empty();
             stats.get()
                     .queues()
-                    .forEach((queue, told) -> found.add(new Progress(
-                            queue, told, lag(told) == 0 ? Optional.empty() : storedAt(queue, told.oldestOffset()))));
+                    .forEach((queue, reported) -> found.add(new Progress(
+                            queue,
+                            reported,
+                            lag(reported) == 0 ? Optional.empty() : storedAt(queue, reported.oldestOffset()))));
         }
         return Optional.of(found);
     }
 
-    private static long lag(ConsumeStats.Progress told) {
-        return Math.max(0, told.brokerOffset() - told.consumerOffset());
+    private static long lag(ConsumeStats.Progress reported) {
+        return Math.max(0, reported.brokerOffset() - reported.consumerOffset());
     }
 
     private Optional<Long> storedAt(MessageQueue queue, long offset) {
@@ -163,7 +164,7 @@ final class ConsumerGroups {
         private final boolean isLate;
         private final Supplier<List<Reply<GroupActivity>>> activity;
 
-        Answers(NodeView view, Questions asked, Predicate<Boolean> asksReplicas) {
+        Answers(NodeView view, Queries asked, Predicate<Boolean> asksReplicas) {
             this.view = view;
             group = asked.group;
             clients = asked.members.await().map(GroupClients::new);
@@ -246,20 +247,20 @@ final class ConsumerGroups {
         }
 
         private static ConsumedQueue row(Progress progress, QueueOwners.Ownership owner) {
-            var told = progress.told;
+            var reported = progress.told;
             return new ConsumedQueue(
                     progress.queue.topic(),
                     progress.queue.brokerName(),
                     progress.queue.queueId(),
-                    told.oldestOffset(),
-                    told.brokerOffset(),
-                    lag(told),
-                    told.inFlight(),
-                    told.retried(),
+                    reported.oldestOffset(),
+                    reported.brokerOffset(),
+                    lag(reported),
+                    reported.inFlight(),
+                    reported.retried(),
                     progress.waitingSince,
                     owner.client(),
                     owner.isLocked(),
-                    lag(told) == 0 ? 0 : owner.standsMillis());
+                    lag(reported) == 0 ? 0 : owner.standsMillis());
         }
     }
 }

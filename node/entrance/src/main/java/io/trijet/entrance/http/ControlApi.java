@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import static io.trijet.entrance.http.HttpAnswers.refuse;
+import static io.trijet.entrance.http.HttpAnswers.reject;
 import static io.trijet.entrance.http.HttpAnswers.send;
 import static io.trijet.entrance.http.HttpAnswers.sendTable;
 import static io.trijet.entrance.http.HttpAnswers.wantsTable;
@@ -51,7 +51,7 @@ import java.util.function.Supplier;
 public final class ControlApi implements AutoCloseable {
     private static final int LONGEST_BODY = 64 * 1024;
     /// Maximum of open connections. A further one replaces one that waits for its peer.
-    public static final int MOST_CONNECTIONS = 128;
+    public static final int MAX_CONNECTIONS = 128;
 
     private final NodeQueries queries;
     private final FailedRequests failedRequests;
@@ -103,7 +103,7 @@ public final class ControlApi implements AutoCloseable {
                 .routing(this::routes);
         connections = HttpConnections.of(
                 builder,
-                HttpConnections.Limits.standard(MOST_CONNECTIONS),
+                HttpConnections.Limits.standard(MAX_CONNECTIONS),
                 () -> meter.add(ServerMetric.HTTP_CONNECTIONS_SLOW, 1));
         tls.http(this::secure).ifPresent(builder::tls);
         server = builder.build().start();
@@ -176,8 +176,8 @@ public final class ControlApi implements AutoCloseable {
         new ConsoleRoutes(queries, access, logins, history).routes(routing);
         new GroupRoutes(queries, access).routes(routing);
         new BackupRoutes(queries, access::checkMessages).routes(routing);
-        routing.error(Problem.class, (_, response, problem) -> refuse(response, problem))
-                .error(HttpException.class, (_, response, e) -> refuse(response, unserved(e)))
+        routing.error(Problem.class, (_, response, problem) -> reject(response, problem))
+                .error(HttpException.class, (_, response, e) -> reject(response, unserved(e)))
                 .error(RuntimeException.class, this::failed)
                 .error(AssertionError.class, this::failed)
                 .error(StackOverflowError.class, this::failed);
@@ -190,7 +190,7 @@ public final class ControlApi implements AutoCloseable {
 
     private void failed(ServerRequest request, ServerResponse response, Throwable fault) {
         failedRequests.report("HTTP " + request.path().path(), fault);
-        refuse(response, new Problem(500, "Internal error", String.valueOf(fault), "see the node's log"));
+        reject(response, new Problem(500, "Internal error", String.valueOf(fault), "see the node's log"));
     }
 
     /// Throws a `Problem` for a caller who may not read the page. True for a browser that has to log in first.
@@ -224,10 +224,7 @@ public final class ControlApi implements AutoCloseable {
 
     private static Problem unserved(HttpException e) {
         return new Problem(
-                e.status().code(),
-                e.status().reasonPhrase(),
-                String.valueOf(e.getMessage()),
-                "GET / lists the routes");
+                e.status().code(), e.status().reasonPhrase(), String.valueOf(e.getMessage()), "GET / lists the routes");
     }
 
     /// A browser goes on to the console; a program gets the links.

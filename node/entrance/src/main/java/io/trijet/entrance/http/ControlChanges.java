@@ -61,7 +61,7 @@ final class ControlChanges {
         switch (outcome) {
             case PromoteOutcome.Promoted promoted ->
                 send(response, new Promotion(promoted.term(), promoted.lostBytes(), promoted.lostMessages()));
-            case PromoteOutcome.Refused(var why) ->
+            case PromoteOutcome.Rejected(var why) ->
                 throw new Problem(
                         409,
                         "Not promoted",
@@ -83,7 +83,7 @@ final class ControlChanges {
         switch (outcome) {
             case TransferOutcome.Transferred(var leader, long term) ->
                 send(response, new Handover(leader.name(), term));
-            case TransferOutcome.Refused(var why) ->
+            case TransferOutcome.Rejected(var why) ->
                 throw new Problem(
                         409,
                         "Not transferred",
@@ -193,7 +193,9 @@ final class ControlChanges {
         try {
             return bytes.length == 0 ? AnswerJson.MAPPER.createObjectNode() : AnswerJson.MAPPER.readTree(bytes);
         } catch (JacksonException e) {
-            throw Problem.wrongParameter("the body is not valid JSON: " + e.getOriginalMessage(), "send a JSON object: {} or one with the route's fields");
+            throw Problem.wrongParameter(
+                    "the body is not valid JSON: " + e.getOriginalMessage(),
+                    "send a JSON object: {} or one with the route's fields");
         }
     }
 }

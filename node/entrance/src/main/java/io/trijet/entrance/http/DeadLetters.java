@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.api.answer.ChangeAnswers.LetterCopy;
+import io.trijet.api.answer.ChangeAnswers.RedriveResult;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
@@ -73,7 +73,7 @@ final class DeadLetters {
     }
 
     /// Sends the dead letter with this id again, if that was done `times` times before.
-    LetterCopy sendAgain(String consumer, String id, int times) {
+    RedriveResult sendAgain(String consumer, String id, int times) {
         var letter = find(consumer, id);
         sending.lock();
         try {
@@ -109,7 +109,7 @@ final class DeadLetters {
                         "retention may have deleted it, or it is in another group"));
     }
 
-    private LetterCopy send(String consumer, String id, StoredMessage letter) {
+    private RedriveResult send(String consumer, String id, StoredMessage letter) {
         var topic = Names.retryTopic(consumer);
         var shard = cluster.shardName(ClusterQueries.shardOf(letter.physicalOffset()));
         var answer = cluster.send(
@@ -127,7 +127,7 @@ final class DeadLetters {
         if (!isSafe && !isStored(answer))
             throw new Problem(
                     409, "Not sent again", String.valueOf(answer.remark()), "see the reason; nothing was stored");
-        return new LetterCopy(topic, shard, isSafe);
+        return new RedriveResult(topic, shard, isSafe);
     }
 
     /// It is in the leader's log, and not yet where it has to be.

@@ -126,7 +126,8 @@ final class GroupRoutes {
         if (moves.isEmpty() || moves.size() > OffsetReset.MAX_QUEUES)
             throw Problem.wrongParameter(
                     moves.size() + " queues were specified",
-                    "specify 1 to " + OffsetReset.MAX_QUEUES + " of the queues that POST /v1/console/reset-preview returns");
+                    "specify 1 to " + OffsetReset.MAX_QUEUES
+                            + " of the queues that POST /v1/console/reset-preview returns");
         var group = group(
                 request,
                 body,
@@ -169,7 +170,8 @@ final class GroupRoutes {
         var body = ControlChanges.uncheckedBody(access, request);
         ControlChanges.requireKnown(body, CONSUMER, "paused");
         var group = group(request, body, List.of());
-        if (!body.path("paused").isBoolean()) throw Problem.wrongParameter("paused is missing", "specify true or false");
+        if (!body.path("paused").isBoolean())
+            throw Problem.wrongParameter("paused is missing", "specify true or false");
         boolean isPaused = body.path("paused").booleanValue();
         ChangeLog.describe(request, NodeEvents.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
         var shards = node.known().config().shards();
@@ -208,7 +210,8 @@ final class GroupRoutes {
         throw new Problem(
                 504,
                 "Not finished",
-                failed.size() + " of " + parts.size() + " parts may not have been applied, for example " + failed.getFirst(),
+                failed.size() + " of " + parts.size() + " parts may not have been applied, for example "
+                        + failed.getFirst(),
                 "retry the request: it is idempotent");
     }
 }

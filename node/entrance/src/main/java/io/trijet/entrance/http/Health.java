@@ -2,7 +2,7 @@
 package io.trijet.entrance.http;
 
 import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.shard.state.BrokerState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /// The health of a node, as reported by `/health/ready`, `trijet status`, the console and the metrics.
 ///
-/// `reasons` say why clients should not be sent here; empty if the node is ready. `refusals` list what it rejects even
+/// `reasons` say why clients should not be sent here; empty if the node is ready. `rejections` list what it rejects
+/// even
 /// so, such as sends when its disk is full. `troubles` say why it does not count as a replica of a shard. `warnings`
 /// also need an operator's attention, but do not affect clients.
 public record Health(List<String> reasons, List<String> refusals, List<String> troubles, List<String> warnings) {
@@ -26,7 +27,7 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
     static Health of(List<String> reasons, Optional<NodeView> view, List<String> warnings) {
         return new Health(
                 reasons,
-                view.map(Health::refusals).orElse(List.of()),
+                view.map(Health::rejections).orElse(List.of()),
                 view.map(Health::troubles).orElse(List.of()),
                 warnings);
     }
@@ -48,14 +49,14 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
     }
 
     /// A sentence for each cause, which several broker names may share.
-    private static List<String> refusals(NodeView view) {
-        var names = new LinkedHashMap<Refusal, List<String>>();
+    private static List<String> rejections(NodeView view) {
+        var names = new LinkedHashMap<Rejection, List<String>>();
         for (var shard : view.shards()) {
-            for (var refusal : shard.refusals())
-                names.computeIfAbsent(refusal, _ -> new ArrayList<>()).add(shard.name());
+            for (var rejection : shard.rejections())
+                names.computeIfAbsent(rejection, _ -> new ArrayList<>()).add(shard.name());
         }
         var sentences = new ArrayList<String>();
-        names.forEach((refusal, shards) -> sentences.add(sentence(refusal, String.join(", ", shards))));
+        names.forEach((rejection, shards) -> sentences.add(sentence(rejection, String.join(", ", shards))));
         if (!view.shards().isEmpty())
             for (var closed : view.shards()
                     .getFirst()
@@ -65,11 +66,11 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
         return sentences;
     }
 
-    private static String sentence(Refusal refusal, String shards) {
-        return switch (refusal.kind()) {
-            case SENDS -> "sends to " + shards + " are rejected on this node: " + refusal.why();
-            case SOME_SENDS -> "some sends to " + shards + " are rejected: " + refusal.why();
-            case SOME_PULLS -> "some pulls from " + shards + " are rejected on this node: " + refusal.why();
+    private static String sentence(Rejection rejection, String shards) {
+        return switch (rejection.kind()) {
+            case SENDS -> "sends to " + shards + " are rejected on this node: " + rejection.why();
+            case SOME_SENDS -> "some sends to " + shards + " are rejected: " + rejection.why();
+            case SOME_PULLS -> "some pulls from " + shards + " are rejected on this node: " + rejection.why();
         };
     }
 }

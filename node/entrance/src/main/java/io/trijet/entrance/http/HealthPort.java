@@ -32,7 +32,7 @@ public final class HealthPort implements AutoCloseable {
                 });
         connections = HttpConnections.of(
                 builder,
-                HttpConnections.Limits.standard(ControlApi.MOST_CONNECTIONS),
+                HttpConnections.Limits.standard(ControlApi.MAX_CONNECTIONS),
                 () -> meter.add(ServerMetric.HTTP_CONNECTIONS_SLOW, 1));
         server = builder.build().start();
         // If the library cannot bind, it only logs that and stops.

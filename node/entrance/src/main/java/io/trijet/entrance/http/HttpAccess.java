@@ -26,10 +26,10 @@ final class HttpAccess {
     /// Asks the cluster's users.
     interface Users {
         /// Why this user may not do this, or empty. `what` and `host` are for the log.
-        Optional<String> refusal(Credentials given, OperatorAccess needed, String what, String host);
+        Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host);
 
         /// The same for a person, who may do what the cluster's roles permit.
-        Optional<String> refusal(Person person, OperatorAccess needed, String what, String host);
+        Optional<String> rejection(Person person, OperatorAccess needed, String what, String host);
     }
 
     /// Policy for pages that need no user even if others do. `openPages` are first parts of paths.
@@ -80,7 +80,7 @@ final class HttpAccess {
 
     /// Throws a `Problem` for a caller who may not read the page.
     void checkReading(ServerRequest request) {
-        refuse(rule.refuseHost(RequestSource.of(request)));
+        reject(rule.rejectHost(RequestSource.of(request)));
         var path = request.path().path();
         if (policy.isOpen(path) || logins.isOpen(path)) return;
         boolean isForTeams = FOR_TEAMS.contains(path) || path.startsWith("/console/assets/");
@@ -125,14 +125,14 @@ final class HttpAccess {
     /// Throws a `Problem` for a caller who does not ask as programs do.
     void checkForm(ServerRequest request) {
         var source = RequestSource.of(request);
-        refuse(rule.refuseHost(source));
+        reject(rule.rejectHost(source));
         if (!isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
             throw new Problem(
                     415,
                     "JSON only",
                     "a change needs Content-Type: application/json",
                     "add the header and a JSON body");
-        refuse(rule.refusePage(source));
+        reject(rule.rejectPage(source));
     }
 
     private void checkTrusted(ServerRequest request, OperatorAccess needed) {
@@ -145,7 +145,7 @@ final class HttpAccess {
         if (rule.hasToken(authorization)) return "the node's token";
         var host = request.remotePeer().host();
         return Credentials.ofBasic(authorization)
-                .filter(given -> users.refusal(
+                .filter(given -> users.rejection(
                                 given, OperatorAccess.KNOWN, request.path().path(), host)
                         .isEmpty())
                 .map(Credentials::user)
@@ -184,8 +184,8 @@ final class HttpAccess {
         var what = request.prologue().method().text() + " " + request.path().path();
         var host = request.remotePeer().host();
         var why = given.isPresent()
-                ? users.refusal(given.get(), needed, what, host)
-                : users.refusal(
+                ? users.rejection(given.get(), needed, what, host)
+                : users.rejection(
                         logins.person(request).orElseThrow(() -> Problem.wantsToken(tokenFile)), needed, what, host);
         if (why.isPresent()) throw Problem.denied(why.get());
     }
@@ -195,9 +195,9 @@ final class HttpAccess {
         return contentType.split(";", 2)[0].strip().equalsIgnoreCase("application/json");
     }
 
-    private static void refuse(Optional<AccessRule.Refusal> refusal) {
-        if (refusal.isEmpty()) return;
-        var found = refusal.get();
+    private static void reject(Optional<AccessRule.Rejection> rejection) {
+        if (rejection.isEmpty()) return;
+        var found = rejection.get();
         throw new Problem(found.status(), found.title(), found.why(), found.hint());
     }
 }

@@ -22,7 +22,7 @@ final class HttpAnswers {
         send(response, "application/json", page);
     }
 
-    static void refuse(ServerResponse response, Problem problem) {
+    static void reject(ServerResponse response, Problem problem) {
         response.status(problem.status());
         if (problem.status() == 401) response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Trijet node\"");
         send(response, "application/problem+json", problem.body());

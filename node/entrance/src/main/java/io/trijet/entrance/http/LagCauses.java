@@ -89,7 +89,8 @@ final class LagCauses {
     private static LagCause quota(NodeActivity.Throttled throttled) {
         return new LagCause(
                 "quota",
-                "The group is throttled by a quota: " + throttled.who() + " has " + throttled.quota() + " = " + throttled.limit() + ".");
+                "The group is throttled by a quota: " + throttled.who() + " has " + throttled.quota() + " = "
+                        + throttled.limit() + ".");
     }
 
     private static boolean stands(ConsumedQueue queue) {
@@ -104,10 +105,12 @@ final class LagCauses {
     private static LagCause blocked(ConsumedQueue queue) {
         var what = queue.retried() > 0
                 ? " has failed and is being retried"
-                : " has been pending for " + time(queue.standsMillis()) + ": it fails repeatedly, or " + queue.owner().orElse("its consumer") + " is stuck on it";
+                : " has been pending for " + time(queue.standsMillis()) + ": it fails repeatedly, or "
+                        + queue.owner().orElse("its consumer") + " is stuck on it";
         return new LagCause(
                 "ordered-queue-blocked",
-                "Queue " + queue.label() + " is consumed in order, and the message at offset " + queue.next() + what + ". " + (queue.lag() - 1) + " more are waiting behind it.");
+                "Queue " + queue.label() + " is consumed in order, and the message at offset " + queue.next() + what
+                        + ". " + (queue.lag() - 1) + " more are waiting behind it.");
     }
 
     /// A quota may keep a client from pulling for long.
@@ -128,7 +131,8 @@ final class LagCauses {
         return owner.isEmpty()
                 ? new LagCause(
                         "not-read",
-                        "No client has received messages from " + which + " for " + time(longest.standsMillis()) + ": the consumers are stuck, or none is assigned to it.")
+                        "No client has received messages from " + which + " for " + time(longest.standsMillis())
+                                + ": the consumers are stuck, or none is assigned to it.")
                 : new LagCause(
                         "client-stuck",
                         "Client " + owner + " is stuck: for " + time(longest.standsMillis())
@@ -146,7 +150,10 @@ final class LagCauses {
 
     private static LagCause pace(Rates rates) {
         var figures = String.format(
-                Locale.ROOT, "it consumes %.1f messages per second, and %.1f are produced.", rates.delivered, rates.sent);
+                Locale.ROOT,
+                "it consumes %.1f messages per second, and %.1f are produced.",
+                rates.delivered,
+                rates.sent);
         return rates.delivered > rates.sent
                 ? new LagCause("catching-up", "The group is catching up: " + figures)
                 : new LagCause("too-slow", "The group is slower than its producers: " + figures);

@@ -30,7 +30,7 @@ public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinR
     }
 
     /// Why nobody changes the nodes by this one; empty if that is allowed.
-    public Optional<String> refusal() {
+    public Optional<String> rejection() {
         return config.changes().areAllowed()
                 ? Optional.empty()
                 : Optional.of("membership changes are disabled on this node: voter-changes is off");
@@ -38,11 +38,11 @@ public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinR
 
     /// Host names may have to be looked up.
     @Override
-    public void change(NodeList next, Consumer<Optional<String>> refusal) {
+    public void change(NodeList next, Consumer<Optional<String>> rejection) {
         Thread.ofVirtual().name("node list").start(() -> {
-            var why = refusal().or(() -> fault(next));
-            if (why.isPresent()) refusal.accept(why);
-            else node.changeNodes(next, refusal);
+            var why = rejection().or(() -> fault(next));
+            if (why.isPresent()) rejection.accept(why);
+            else node.changeNodes(next, rejection);
         });
     }
 

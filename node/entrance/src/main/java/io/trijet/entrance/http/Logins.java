@@ -130,10 +130,10 @@ final class Logins {
         if (flow.isEmpty()) throw noProvider();
         if (!HttpAccess.isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
             throw new Problem(415, "JSON only", "this route needs Content-Type: application/json", "add the header");
-        var foreign = rule.refusePage(RequestSource.of(request));
+        var foreign = rule.rejectPage(RequestSource.of(request));
         if (foreign.isPresent()) {
-            var refusal = foreign.get();
-            throw new Problem(refusal.status(), refusal.title(), refusal.why(), refusal.hint());
+            var rejection = foreign.get();
+            throw new Problem(rejection.status(), rejection.title(), rejection.why(), rejection.hint());
         }
         session(request).ifPresent(person -> log.loggedOut(person, remote(request)));
         response.headers().addCookie(cookie(request, SESSION, LOGGED_OUT, LOGGED_OUT_AGE));

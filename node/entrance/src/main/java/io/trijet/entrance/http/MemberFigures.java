@@ -31,14 +31,14 @@ final class MemberFigures {
     private final ClusterQueries cluster;
     private final NodeView view;
     /// Of each member, by broker name.
-    private final Map<NodeId, Map<String, Map<String, String>>> told = new HashMap<>();
+    private final Map<NodeId, Map<String, Map<String, String>>> reported = new HashMap<>();
 
     private MemberFigures(ClusterQueries cluster, NodeView view) {
         this.cluster = cluster;
         this.view = view;
     }
 
-    private record Question(NodeId member, String shard, ClusterQueries.Pending<KvTable> answer) {}
+    private record Query(NodeId member, String shard, ClusterQueries.Pending<KvTable> answer) {}
 
     /// `own` is how the node is that answers.
     static Members page(ClusterQueries cluster, NodeView view, Health own, List<StuckGroup> stuck) {
@@ -75,19 +75,19 @@ final class MemberFigures {
 
     /// All at once, then waits for each.
     private void askMembers() {
-        var questions = new ArrayList<Question>();
+        var queries = new ArrayList<Query>();
         for (var member : members())
             for (var shard : view.shards())
-                questions.add(new Question(
+                queries.add(new Query(
                         member.node(),
                         shard.name(),
                         cluster.askMember(
                                 member.node(), shard.name(), RequestCode.GET_BROKER_RUNTIME_INFO, KvTable::fromJson)));
-        for (var question : questions)
-            question.answer()
+        for (var query : queries)
+            query.answer()
                     .await()
-                    .ifPresent(table -> told.computeIfAbsent(question.member(), _ -> new HashMap<>())
-                            .put(question.shard(), table.table()));
+                    .ifPresent(table -> reported.computeIfAbsent(query.member(), _ -> new HashMap<>())
+                            .put(query.shard(), table.table()));
     }
 
     private List<ReplicaView> members() {
@@ -103,7 +103,7 @@ final class MemberFigures {
     }
 
     private Member member(ReplicaView member) {
-        var own = told.getOrDefault(member.node(), Map.of()).values();
+        var own = reported.getOrDefault(member.node(), Map.of()).values();
         return new Member(
                 member.node().name(),
                 !own.isEmpty(),
@@ -111,13 +111,13 @@ final class MemberFigures {
                 member.silentMillis(),
                 numbers(own, "bootTimestamp").max(Comparator.naturalOrder()).map(Double::longValue),
                 numbers(own, "commitLogDiskRatio").max(Comparator.naturalOrder()),
-                refusals(own),
+                rejections(own),
                 numbers(own, "putTps").reduce(Double::sum),
                 numbers(own, "getTransferredTps").reduce(Double::sum));
     }
 
     /// Several broker names may share a cause.
-    private static List<String> refusals(Collection<Map<String, String>> tables) {
+    private static List<String> rejections(Collection<Map<String, String>> tables) {
         return tables.stream()
                 .map(table -> table.getOrDefault("refusals", ""))
                 .filter(text -> !text.isEmpty())
@@ -156,7 +156,7 @@ final class MemberFigures {
                 .flatMap(List::stream)
                 .filter(one -> one.text("addr", "").equals(address))
                 .findFirst();
-        var own = told.getOrDefault(node, Map.of()).getOrDefault(shard.shard(), Map.of());
+        var own = reported.getOrDefault(node, Map.of()).getOrDefault(shard.shard(), Map.of());
         return new Copy(
                 node.name(),
                 number(own.get("commitLogMaxOffset")).map(Double::longValue),

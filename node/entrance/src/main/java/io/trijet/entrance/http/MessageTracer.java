@@ -28,7 +28,7 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
         var view = node.requiredView();
         long position = MessageId.parse(id).position();
         var replicas =
-                MemberFigures.page(cluster, view, node.health(), List.of()).groups().get(number).replicas().stream()
+                MemberFigures.page(cluster, view, node.health(), List.of()).shards().get(number).replicas().stream()
                         .collect(Collectors.partitioningBy(
                                 replica -> replica.end().orElse(0L) > position,
                                 Collectors.mapping(ConsolePages.Copy::node, Collectors.toList())));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
@@ -25,8 +25,8 @@ import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.retention.DeletionForecasts;
 import io.trijet.shard.retention.RetentionAgreement;
 import io.trijet.storage.index.Checkpoints;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -101,8 +101,8 @@ public final class NodeQueries implements HttpAccess.Users {
 
     /// Why this node takes no request of a client now; empty if it does. A broker name without a leader is no reason:
     /// the others work.
-    Optional<String> refusesClients() {
-        return loops.trouble().or(() -> Readiness.refusal(node.get().map(BrokerNode::view), portTrouble.get()));
+    Optional<String> rejectsClients() {
+        return loops.trouble().or(() -> Readiness.rejection(node.get().map(BrokerNode::view), portTrouble.get()));
     }
 
     private List<String> unready() {
@@ -120,12 +120,12 @@ public final class NodeQueries implements HttpAccess.Users {
         return required(QUICK, answer -> known().confirmClock(answer));
     }
 
-    NodeAccount.ZoneAccount zones() {
+    ReplicationReport.ZoneReport zones() {
         var site = known().parts().site();
         var ofNodes = new TreeMap<String, String>();
         for (var member : members())
             if (!site.zoneOf(member).isEmpty()) ofNodes.put(member.name(), site.zoneOf(member));
-        return new NodeAccount.ZoneAccount(
+        return new ReplicationReport.ZoneReport(
                 ofNodes, known().config().settings().site().needsTwoZones() ? 2 : 1, site.isRelaxed());
     }
 
@@ -145,11 +145,11 @@ public final class NodeQueries implements HttpAccess.Users {
     }
 
     /// Asks all these shards at once. The answers are in their order.
-    <T> List<T> ofEach(List<String> shards, BiConsumer<String, Consumer<T>> question) {
+    <T> List<T> ofEach(List<String> shards, BiConsumer<String, Consumer<T>> query) {
         var answers = new ConcurrentHashMap<String, T>();
         NodeQueries.<Boolean>required(
                 LONG,
-                whenDone -> shards.forEach(shard -> question.accept(shard, answer -> {
+                whenDone -> shards.forEach(shard -> query.accept(shard, answer -> {
                     answers.put(shard, answer);
                     if (answers.size() == shards.size()) whenDone.accept(true);
                 })));
@@ -215,7 +215,7 @@ public final class NodeQueries implements HttpAccess.Users {
         return required(LONG, answer -> known().backupPiece(shard, from, answer));
     }
 
-    KeptAnswer kept(String shard, KeptAsk ask) {
+    KeptFetchResponse kept(String shard, KeptFetchRequest ask) {
         return required(LONG, answer -> known().kept(shard, ask, answer));
     }
 
@@ -235,14 +235,14 @@ public final class NodeQueries implements HttpAccess.Users {
     }
 
     @Override
-    public Optional<String> refusal(Credentials given, OperatorAccess needed, String what, String host) {
-        return known().access().refusal(given, needed, what, host);
+    public Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
+        return known().access().rejection(given, needed, what, host);
     }
 
     @Override
-    public Optional<String> refusal(Person person, OperatorAccess needed, String what, String host) {
+    public Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
         return known().access()
-                .refusal(person.name(), person.roles(), needed, what, host)
+                .rejection(person.name(), person.roles(), needed, what, host)
                 .map(why -> why + " " + person.explanation());
     }
 
@@ -276,15 +276,15 @@ public final class NodeQueries implements HttpAccess.Users {
         return Map.copyOf(read);
     }
 
-    private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> question) {
-        return ask(timeout, question)
+    private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> query) {
+        return ask(timeout, query)
                 .orElseThrow(() -> new Problem(
                         504, "No answer in time", "the node did not respond within " + timeout, "see its log"));
     }
 
-    private static <T> Optional<T> ask(Duration timeout, Consumer<QueryCaller<T>> question) {
+    private static <T> Optional<T> ask(Duration timeout, Consumer<QueryCaller<T>> query) {
         var answer = new PendingQuery<T>();
-        question.accept(answer);
+        query.accept(answer);
         return answer.await(timeout);
     }
 }

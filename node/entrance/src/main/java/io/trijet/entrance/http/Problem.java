@@ -53,8 +53,10 @@ final class Problem extends RuntimeException {
         return new Problem(
                 401,
                 "Token needed",
-                "this caller is not trusted as local," + " so it must authenticate as a user of the cluster or with the token in " + file,
-                "curl -u USER, or curl -u \":$(cat '" + file + "')\"; trijet reads the token automatically on the" + " node's machine, and the user from TRIJET_CREDENTIALS",
+                "this caller is not trusted as local,"
+                        + " so it must authenticate as a user of the cluster or with the token in " + file,
+                "curl -u USER, or curl -u \":$(cat '" + file + "')\"; trijet reads the token automatically on the"
+                        + " node's machine, and the user from TRIJET_CREDENTIALS",
                 file.toString());
     }
 

@@ -42,7 +42,7 @@ final class Readiness {
     }
 
     /// The first of the reasons that concern all shards.
-    static Optional<String> refusal(Optional<NodeView> view, Optional<String> trouble) {
+    static Optional<String> rejection(Optional<NodeView> view, Optional<String> trouble) {
         boolean isOpen = view.filter(known -> known.serving()
                         && !known.drained()
                         && known.shutBecause().isEmpty())
@@ -54,22 +54,33 @@ final class Readiness {
         boolean isLost = leaderless.contains(shard.shard()) || !shard.hasCaughtUp();
         if (shard.leader().isEmpty() && isLost) return Optional.of(shard.shard() + " has no leader: " + remedy(shard));
         if (shard.hasCaughtUp()) return Optional.empty();
-        return Optional.of(shard.shard() + " has not been in sync on this node since it started and is " + own(shard).lagBytes() + " bytes behind: wait, and do not stop another node meanwhile");
+        return Optional.of(shard.shard() + " has not been in sync on this node since it started and is "
+                + own(shard).lagBytes() + " bytes behind: wait, and do not stop another node meanwhile");
     }
 
     private static String remedy(ReplicationView shard) {
         if (!shard.recovery().conflict().isEmpty()) return shard.recovery().conflict();
         if (shard.mode() != ReplicationMode.RAFT)
-            return "start the node that was its last leader. Only if that node is lost," + " promote another with 'trijet promote NODE'";
+            return "start the node that was its last leader. Only if that node is lost,"
+                    + " promote another with 'trijet promote NODE'";
         boolean isLearner = own(shard).role().equals("learner");
         if (isLearner && !shard.voters().now().contains(shard.self()))
-            return "this node is not one of its voters. A majority of the voters" + " elects a leader as soon as they can reach each other: start " + new TreeSet<>(shard.voters().now()) + " if they are not running";
+            return "this node is not one of its voters. A majority of the voters"
+                    + " elects a leader as soon as they can reach each other: start "
+                    + new TreeSet<>(shard.voters().now()) + " if they are not running";
         if (isLearner)
-            return "this node is not a voter, because its data directory is new or was replaced." + " Start all nodes with the data directories that they last used:" + " this node becomes a voter once the voters elect a leader. Do not delete any data" + " directory; if all nodes are running and report this, see recovery.md in the documentation";
+            return "this node is not a voter, because its data directory is new or was replaced."
+                    + " Start all nodes with the data directories that they last used:"
+                    + " this node becomes a voter once the voters elect a leader. Do not delete any data"
+                    + " directory; if all nodes are running and report this, see recovery.md in the documentation";
         var silent = silent(shard);
         if (silent.isEmpty())
-            return "this node can reach all others, and a leader is elected as soon as a majority" + " responds in time: if this persists, the machines or their disks are overloaded";
-        return "a majority of its voters elects a leader as soon as" + " they can reach each other. Unreachable from this node: " + silent + ". Start them if they are not running; if they are, the machines or the network between" + " them are overloaded. If a majority is permanently lost, see 'trijet recover --help'";
+            return "this node can reach all others, and a leader is elected as soon as a majority"
+                    + " responds in time: if this persists, the machines or their disks are overloaded";
+        return "a majority of its voters elects a leader as soon as"
+                + " they can reach each other. Unreachable from this node: " + silent
+                + ". Start them if they are not running; if they are, the machines or the network between"
+                + " them are overloaded. If a majority is permanently lost, see 'trijet recover --help'";
     }
 
     /// The other nodes that are not known to be alive, and since when.

@@ -7,7 +7,7 @@ import io.helidon.webserver.http.ServerResponse;
 import io.trijet.api.answer.RecoveryAnswer;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.RecoveryOutcome;
-import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.RecoveryRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -35,30 +35,30 @@ final class RecoveryRoute {
     private void plan(ServerRequest request, ServerResponse response) {
         boolean keepsThisSide =
                 request.query().first("keepThisSide").filter("true"::equals).isPresent();
-        answer(response, known(), new RecoveryWish(true, false, keepsThisSide));
+        answer(response, known(), new RecoveryRequest(true, false, keepsThisSide));
     }
 
     private void recover(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "brokerNames", "acceptDataLoss", "keepThisSide");
-        var wish = new RecoveryWish(false, flag(body, "acceptDataLoss"), flag(body, "keepThisSide"));
+        var wanted = new RecoveryRequest(false, flag(body, "acceptDataLoss"), flag(body, "keepThisSide"));
         var shards = shards(body.path("brokerNames"));
         LOG.warn(
                 "forced recovery requested brokers={} acceptDataLoss={} keepThisSide={} remote={}",
                 shards,
-                wish.acceptsDataLoss(),
-                wish.keepsThisSide(),
+                wanted.acceptsDataLoss(),
+                wanted.keepsThisSide(),
                 request.remotePeer().host());
-        answer(response, shards, wish);
+        answer(response, shards, wanted);
     }
 
-    private void answer(ServerResponse response, List<String> shards, RecoveryWish wish) {
+    private void answer(ServerResponse response, List<String> shards, RecoveryRequest request) {
         var rows = queries.ofEach(
                 shards,
                 (String shard, Consumer<RecoveryAnswer.RecoveryRow> answer) -> queries.known()
                         .recover(
                                 shard,
-                                wish,
+                                request,
                                 (outcome, newestMillis) -> answer.accept(row(shard, outcome, newestMillis))));
         HttpAnswers.send(
                 response, new RecoveryAnswer(queries.known().config().self().name(), rows));

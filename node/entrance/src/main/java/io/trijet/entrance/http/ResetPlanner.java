@@ -43,14 +43,14 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
     OffsetReset plan(String group, Queues wanted, Target target) {
         var fields = Fields.builder().add("consumerGroup", group);
         wanted.topic.ifPresent(topic -> fields.add("topic", topic));
-        var question = fields.build();
+        var request = fields.build();
         var resets = new ArrayList<QueueReset>();
         for (var shard : node.requiredView().shards()) {
             if (!wanted.brokerName.orElse(shard.name()).equals(shard.name())) continue;
             // The leader's: a follower may not have the group's last commits.
             var leader = shard.replication().leader().orElseThrow(() -> unanswered(shard.name()));
             var stats = cluster.askMember(
-                            leader, shard.name(), RequestCode.GET_CONSUME_STATS, question, ConsumeStats::fromJson)
+                            leader, shard.name(), RequestCode.GET_CONSUME_STATS, request, ConsumeStats::fromJson)
                     .await()
                     .orElseThrow(() -> unanswered(shard.name()));
             var asked = stats.queues().entrySet().stream()
@@ -64,7 +64,8 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
                     404,
                     "No such queue",
                     "group " + group + " does not consume such a queue",
-                    "trijet group describe " + group + " lists its queues; specify the topic for a group that has not consumed yet");
+                    "trijet group describe " + group
+                            + " lists its queues; specify the topic for a group that has not consumed yet");
         return new OffsetReset(group, resets);
     }
 

@@ -81,7 +81,10 @@ final class TopicPages {
                 .filter(known -> known.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        404, "No such topic", "topic '" + name + "' does not exist", "GET /v1/console/topics lists them"));
+                        404,
+                        "No such topic",
+                        "topic '" + name + "' does not exist",
+                        "GET /v1/console/topics lists them"));
         var queues = new ArrayList<TopicQueue>();
         var volume = TopicVolume.NOTHING;
         for (var shard : view.shards()) {

@@ -22,7 +22,7 @@ final class TrafficPages {
     private static final Map<String, Function<DayTraffic, List<Row>>> KINDS = new TreeMap<>(
             Map.of("topic", DayTraffic::topics, "sender", DayTraffic::senders, "consumer", DayTraffic::consumers));
 
-    private record Question(String member, ClusterQueries.Pending<DayTraffic> answer) {}
+    private record Query(String member, ClusterQueries.Pending<DayTraffic> answer) {}
 
     private TrafficPages() {}
 
@@ -34,10 +34,10 @@ final class TrafficPages {
                     "traffic cannot be grouped by '" + by + "'", "by is " + String.join(", ", KINDS.keySet()));
         var missing = new TreeSet<String>();
         var sums = new HashMap<String, Row>();
-        for (var question : ask(cluster, view)) {
-            var told = question.answer.await();
-            if (told.isEmpty()) missing.add(question.member);
-            else for (var row : kind.apply(told.get())) sums.merge(row.name(), row, Row::plus);
+        for (var query : ask(cluster, view)) {
+            var reported = query.answer.await();
+            if (reported.isEmpty()) missing.add(query.member);
+            else for (var row : kind.apply(reported.get())) sums.merge(row.name(), row, Row::plus);
         }
         var found = sums.values().stream()
                 .filter(row -> row.name().contains(part.search()))
@@ -56,15 +56,15 @@ final class TrafficPages {
     }
 
     /// All at once.
-    private static List<Question> ask(ClusterQueries cluster, NodeView view) {
-        var questions = new ArrayList<Question>();
+    private static List<Query> ask(ClusterQueries cluster, NodeView view) {
+        var queries = new ArrayList<Query>();
         for (var shard : view.shards())
             for (var member : shard.replication().replicas())
                 if (!member.role().equals("none"))
-                    questions.add(new Question(
+                    queries.add(new Query(
                             member.node().name(),
                             cluster.askMember(
                                     member.node(), shard.name(), RequestCode.GET_DAY_TRAFFIC, DayTraffic::fromJson)));
-        return questions;
+        return queries;
     }
 }

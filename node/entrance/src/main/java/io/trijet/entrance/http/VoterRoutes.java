@@ -52,30 +52,30 @@ final class VoterRoutes {
 
     private ClusterVoters voters() {
         var list = queries.known().nodeList();
-        var groups = new ArrayList<ClusterVoters.Group>();
+        var shards = new ArrayList<ClusterVoters.Shard>();
         for (var shard : queries.requiredView().shards()) {
             var voters = shard.replication().voters();
-            var wanted = list.isAsFormed() ? voters.now() : list.votersOf(groups.size());
-            groups.add(new ClusterVoters.Group(shard.name(), names(wanted), names(voters.now()), names(voters.next())));
+            var wanted = list.isAsFormed() ? voters.now() : list.votersOf(shards.size());
+            shards.add(new ClusterVoters.Shard(shard.name(), names(wanted), names(voters.now()), names(voters.next())));
         }
-        boolean isAsFormed = list.isAsFormed() && !groups.isEmpty();
+        boolean isAsFormed = list.isAsFormed() && !shards.isEmpty();
         return new ClusterVoters(
-                isAsFormed ? groups.getFirst().wanted() : names(list.with(NodeList.Role.VOTER)),
+                isAsFormed ? shards.getFirst().wanted() : names(list.with(NodeList.Role.VOTER)),
                 names(queries.members()),
-                list.placement().copies(),
+                list.placement().replicationFactor(),
                 list.present().stream()
                         .filter(node -> !node.rack().isEmpty())
                         .map(node -> new ClusterVoters.Place(node.node().name(), node.rack()))
                         .toList(),
-                groups,
-                lackOfRoom(groups));
+                shards,
+                lackOfRoom(shards));
     }
 
     /// Of the nodes that are still copying.
-    private List<String> lackOfRoom(List<ClusterVoters.Group> groups) {
-        return groups.stream()
-                .flatMap(group ->
-                        group.wanted().stream().filter(node -> !group.voters().contains(node)))
+    private List<String> lackOfRoom(List<ClusterVoters.Shard> shards) {
+        return shards.stream()
+                .flatMap(shard ->
+                        shard.wanted().stream().filter(node -> !shard.voters().contains(node)))
                 .distinct()
                 .flatMap(node -> queries.known().disks().lackOfRoom(new NodeId(node)).stream())
                 .toList();
@@ -95,7 +95,7 @@ final class VoterRoutes {
         if (voters.isEmpty())
             throw Problem.wrongParameter(
                     "field 'nodes' is missing", "send for example {\"nodes\":[\"n0\",\"n1\",\"n2\"]}");
-        nodes().refusal().ifPresent(why -> {
+        nodes().rejection().ifPresent(why -> {
             throw new Problem(
                     409,
                     "Nodes not changed",
@@ -104,16 +104,17 @@ final class VoterRoutes {
         });
         var coming = coming(body.path("coming").asString(""), before);
         requireKnown(voters, before, coming.keySet());
-        int copies = body.path("copies").asInt(before.placement().copies());
+        int replicationFactor = body.path("copies").asInt(before.placement().replicationFactor());
         var next = before.after(voters, coming, left)
                 .withLeaving(nodes(body.path("leaving")))
                 .withRacks(racks(body.path("racks"), before))
-                .withCopies(copies, queries.known().config().added().count(before));
+                .withReplicationFactor(
+                        replicationFactor, queries.known().config().added().count(before));
         boolean isNew =
                 !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
         if (isNew) {
-            refuse(NodeListRule.needsDown(before, next, queries.known().config().shards(), down()));
-            if (body.path("dryRun").asBoolean(false)) refuse(queries.judgeNodes(next));
+            reject(NodeListRule.needsDown(before, next, queries.known().config().shards(), down()));
+            if (body.path("dryRun").asBoolean(false)) reject(queries.judgeNodes(next));
             else change(next, request);
         }
         send(response, voters());
@@ -142,11 +143,11 @@ final class VoterRoutes {
                 next,
                 request.remotePeer().host(),
                 request.remotePeer().port());
-        refuse(queries.changeNodes(next));
+        reject(queries.changeNodes(next));
     }
 
-    private static void refuse(Optional<String> refusal) {
-        refusal.ifPresent(why -> {
+    private static void reject(Optional<String> rejection) {
+        rejection.ifPresent(why -> {
             throw new Problem(409, "Nodes not changed", why, "GET /v1/voters lists the voters");
         });
     }
@@ -168,7 +169,8 @@ final class VoterRoutes {
             coming.forEach(config.get().memberAddresses()::check);
         } catch (IllegalArgumentException e) {
             throw Problem.wrongParameter(
-                    "field 'coming' is invalid: " + e.getMessage(), "send for example \"coming\":\"n3@10.0.0.4:10912\"");
+                    "field 'coming' is invalid: " + e.getMessage(),
+                    "send for example \"coming\":\"n3@10.0.0.4:10912\"");
         }
         for (var listed : before.present()) coming.remove(listed.node());
         return coming;
@@ -191,7 +193,8 @@ final class VoterRoutes {
         for (var each : named.properties()) {
             var rack = each.getValue().asString("");
             NodeList.Listed.faultOfRack(rack).ifPresent(fault -> {
-                throw Problem.wrongParameter("field 'racks' is invalid: " + fault, "send for example {\"n0\":\"eu-1a\"}");
+                throw Problem.wrongParameter(
+                        "field 'racks' is invalid: " + fault, "send for example {\"n0\":\"eu-1a\"}");
             });
             racks.put(new NodeId(each.getKey()), rack);
         }

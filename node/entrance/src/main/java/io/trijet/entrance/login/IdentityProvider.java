@@ -101,7 +101,8 @@ final class IdentityProvider {
         } catch (IOException | ParseException | IllegalArgumentException e) {
             nextTry = clock.instant().plus(PAUSE);
             throw new LoginException(
-                    "cannot get the discovery document of the provider " + settings.issuer() + ": " + e.getMessage(), e);
+                    "cannot get the discovery document of the provider " + settings.issuer() + ": " + e.getMessage(),
+                    e);
         }
     }
 

@@ -108,7 +108,9 @@ public final class LoginFlow {
         var known = begun.open(cookie, clock.instant())
                 .map(text -> JsonMapper.shared().readValue(text, Begun.class))
                 .filter(each -> MessageDigest.isEqual(bytes(each.state), bytes(state)))
-                .orElseThrow(() -> new LoginException("this login was not started here by this browser, or was started more than " + PATIENCE.toMinutes() + " minutes ago"));
+                .orElseThrow(() ->
+                        new LoginException("this login was not started here by this browser, or was started more than "
+                                + PATIENCE.toMinutes() + " minutes ago"));
         if (code.isBlank()) throw new LoginException("the provider sent no authorization code");
         var claims = provider.claims(provider.idToken(new AuthorizationCodeGrant(
                 new AuthorizationCode(code), callback(origin), new CodeVerifier(known.verifier))));
@@ -120,8 +122,8 @@ public final class LoginFlow {
 
     /// The failure for a browser that is back with an error in place of a code (RFC 6749 4.1.2.1).
     public static LoginException rejection(String error, String description) {
-        return new LoginException(
-                "the provider returned an error: " + Excerpt.of(description.isBlank() ? error : error + ": " + description));
+        return new LoginException("the provider returned an error: "
+                + Excerpt.of(description.isBlank() ? error : error + ": " + description));
     }
 
     private Person person(JWTClaimsSet claims) {

@@ -7,43 +7,44 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.trijet.shard.quota.Excesses;
+import io.trijet.shard.quota.QuotaViolations;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/// Metrics labelled by quota entity and quota. Cardinality stays low because `Excesses` tracks a bounded number of
+/// Metrics labelled by quota entity and quota. Cardinality stays low because `QuotaViolations` tracks a bounded number
+/// of
 /// entities.
 public final class QuotaMetrics implements MultiCollector {
-    private final Supplier<List<Excesses.Total>> excesses;
+    private final Supplier<List<QuotaViolations.Total>> violations;
 
-    private QuotaMetrics(Supplier<List<Excesses.Total>> excesses) {
-        this.excesses = excesses;
+    private QuotaMetrics(Supplier<List<QuotaViolations.Total>> violations) {
+        this.violations = violations;
     }
 
-    public static void register(PrometheusRegistry registry, Supplier<List<Excesses.Total>> excesses) {
-        registry.register(new QuotaMetrics(excesses));
+    public static void register(PrometheusRegistry registry, Supplier<List<QuotaViolations.Total>> violations) {
+        registry.register(new QuotaMetrics(violations));
     }
 
     @Override
     public MetricSnapshots collect() {
-        var all = excesses.get();
+        var all = violations.get();
         if (all.isEmpty()) return MetricSnapshots.of();
         return MetricSnapshots.of(
                 counter(
                         "trijet_quota_slowed",
                         "Sends and pulls throttled, by entity and quota.",
                         all,
-                        Excesses.Total::slowed),
+                        QuotaViolations.Total::slowed),
                 counter(
                         "trijet_quota_refused",
                         "Sends and pulls rejected, by entity and quota.",
                         all,
-                        Excesses.Total::refused));
+                        QuotaViolations.Total::rejected));
     }
 
     private static CounterSnapshot counter(
-            String name, String help, List<Excesses.Total> all, ToLongFunction<Excesses.Total> count) {
+            String name, String help, List<QuotaViolations.Total> all, ToLongFunction<QuotaViolations.Total> count) {
         var counter = CounterSnapshot.builder().name(name).help(help);
         for (var total : all)
             counter.dataPoint(CounterDataPointSnapshot.builder()

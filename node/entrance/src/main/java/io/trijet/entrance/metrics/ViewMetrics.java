@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ClientView;
 import io.trijet.broker.view.NodeView.ShardView;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.entrance.metrics.StoredTimes.Place;
 import io.trijet.environment.Metric;
 import io.trijet.replication.Leadership;
@@ -60,7 +60,7 @@ public final class ViewMetrics {
         for (var shard : view.shards()) {
             metrics.log(shard);
             metrics.replicas(shard.replication());
-            metrics.refusals(shard);
+            metrics.rejections(shard);
         }
         metrics.sums();
         metrics.leaderSums();
@@ -131,21 +131,16 @@ public final class ViewMetrics {
                     replica.inSync() ? 1 : 0,
                     labels);
         }
-        if (leads)
-            gauge(
-                    "trijet_in_sync_replicas",
-                    "In-sync followers, reported by the leader.",
-                    inSync,
-                    shardLabels);
+        if (leads) gauge("trijet_in_sync_replicas", "In-sync followers, reported by the leader.", inSync, shardLabels);
     }
 
-    private void refusals(ShardView shard) {
-        for (var kind : Refusal.Kind.values()) {
-            boolean isRefused = shard.refusals().stream().anyMatch(refusal -> refusal.kind() == kind);
+    private void rejections(ShardView shard) {
+        for (var kind : Rejection.Kind.values()) {
+            boolean isRejected = shard.rejections().stream().anyMatch(rejection -> rejection.kind() == kind);
             gauge(
                     "trijet_refuses",
                     "1 while a broker name rejects all sends, some sends or some pulls; see /health/ready.",
-                    isRefused ? 1 : 0,
+                    isRejected ? 1 : 0,
                     Labels.of("group", shard.name(), "what", kind.word()));
         }
     }
@@ -201,7 +196,8 @@ public final class ViewMetrics {
         var lags = new TreeMap<QueueReaders, Backlog>();
         for (var shard : view.shards()) {
             var replication = shard.replication();
-            boolean takesSends = shard.refusals().stream().noneMatch(refusal -> refusal.kind() == Refusal.Kind.SENDS);
+            boolean takesSends =
+                    shard.rejections().stream().noneMatch(rejection -> rejection.kind() == Rejection.Kind.SENDS);
             leads |= takesSends && replication.leadership() instanceof Leadership.Leading;
             toFlush += replication.end() - replication.persistedEnd();
             toDispatch += Math.max(0, replication.safeEnd() - shard.indexedEnd());

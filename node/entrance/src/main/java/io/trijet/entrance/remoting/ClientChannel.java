@@ -13,7 +13,7 @@ import io.trijet.protocol.FrameHead;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.runtime.SocketWriter;
 import io.trijet.runtime.metrics.ServerMetric;
-import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.text.RejectionLog;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the connection's loop. Allocates nothing for a declared length: an incomplete frame holds only the received
 /// bytes. An invalid frame is rejected individually if its header can be read; any other error closes the connection.
 /// Both are counted, and logged at most once per second.
-final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Client {
+final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.Client {
     private static final int LENGTH_BYTES = 4;
     private static final byte TLS_HANDSHAKE = 0x16;
     /// A length above so many times the limit is taken for garbage, not for a frame.
-    private static final int MOST_TIMES_TOO_LONG = 16;
+    private static final int MAX_TIMES_TOO_LONG = 16;
     private static final long COMPLETE = Long.MIN_VALUE;
 
     private final RemotingLimits limits;
@@ -39,8 +39,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     private final NettyConnection connection;
     private final SocketWriter outbox;
     private final Meter meter;
-    private final RefusalLog refusals;
-    private final FrameRefusals frameRefusals;
+    private final RejectionLog rejections;
+    private final FrameRejections frameRejections;
     /// Null until the channel is active.
     private @Nullable ChannelHandlerContext context;
     private boolean receivedAny;
@@ -48,7 +48,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     /// The connection is closed for its unread answers: further ones are dropped.
     private boolean isOverflowed;
     /// Bytes of a rejected frame that have not arrived yet.
-    private long refusedBytes;
+    private long rejectedBytes;
     private long unfinishedBytes;
     private long unfinishedSinceNanos = COMPLETE;
     private boolean paused;
@@ -74,14 +74,14 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         this.connection = connection;
         this.outbox = outbox;
         this.meter = counts.meter();
-        this.refusals = counts.refusals();
-        this.frameRefusals = new FrameRefusals(meter, refusals);
+        this.rejections = counts.refusals();
+        this.frameRejections = new FrameRejections(meter, rejections);
         this.lastUsedNanos = clients.now();
         this.lastDrainedNanos = lastUsedNanos;
     }
 
     /// The metrics and logs for this connection's events.
-    record Counts(Meter meter, RefusalLog refusals) {}
+    record Counts(Meter meter, RejectionLog refusals) {}
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) throws Exception {
@@ -113,16 +113,16 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
             in.skipBytes(in.readableBytes());
             return;
         }
-        if (refusedBytes > 0) {
-            skipRefused(in);
+        if (rejectedBytes > 0) {
+            skipRejected(in);
             return;
         }
         if (in.readableBytes() < LENGTH_BYTES || mustRead()) return;
         int length = in.getInt(in.readerIndex());
         if (length <= 0 || isGarbage(in, length)) {
-            refuseLength(in, length);
+            rejectLength(in, length);
         } else if (length > limits.frameBytes() - LENGTH_BYTES) {
-            refuseTooLong(in, length);
+            rejectTooLong(in, length);
         } else if (in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
             receivedAny = true;
             hand(in.readSlice(LENGTH_BYTES + length));
@@ -168,7 +168,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     }
 
     void overflow() {
-        refuse(ServerMetric.CLIENT_STALLED_CLOSED, outbox.queuedBytes() + " bytes of responses are unread");
+        reject(ServerMetric.CLIENT_STALLED_CLOSED, outbox.queuedBytes() + " bytes of responses are unread");
         isOverflowed = true;
     }
 
@@ -187,8 +187,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
             handler.received(bytes, connection);
         } catch (MalformedFrameException e) {
             var why = String.valueOf(e.getMessage());
-            if (!frameRefusals.refuse(bytes, why, connection))
-                refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "malformed frame: " + why);
+            if (!frameRejections.reject(bytes, why, connection))
+                reject(ServerMetric.CLIENT_FRAMES_MALFORMED, "malformed frame: " + why);
         }
     }
 
@@ -197,22 +197,22 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     private boolean isGarbage(ByteBuf in, int length) {
         boolean isTooLong = length > limits.frameBytes() - LENGTH_BYTES;
         boolean isGreeting = !receivedAny && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
-        return isTooLong && (isGreeting || length / MOST_TIMES_TOO_LONG >= limits.frameBytes());
+        return isTooLong && (isGreeting || length / MAX_TIMES_TOO_LONG >= limits.frameBytes());
     }
 
     /// Waits for the header, answers, and drops the rest without storing it.
-    private void refuseTooLong(ByteBuf in, int length) {
+    private void rejectTooLong(ByteBuf in, int length) {
         if (in.readableBytes() < FrameCodec.PREFIX_BYTES) return;
         int headBytes = FrameHead.bytes(firstOf(in, FrameCodec.PREFIX_BYTES));
         boolean isBounded = headBytes <= limits.frameBytes();
         if (isBounded && in.readableBytes() < headBytes) return;
         var why = "a frame of " + length + " bytes exceeds the maximum of " + (limits.frameBytes() - LENGTH_BYTES);
-        if (isBounded && frameRefusals.refuse(firstOf(in, headBytes), why, connection)) {
+        if (isBounded && frameRejections.reject(firstOf(in, headBytes), why, connection)) {
             receivedAny = true;
-            refusedBytes = (long) LENGTH_BYTES + length;
-            skipRefused(in);
+            rejectedBytes = (long) LENGTH_BYTES + length;
+            skipRejected(in);
         } else {
-            refuseLength(in, length);
+            rejectLength(in, length);
         }
     }
 
@@ -220,31 +220,33 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         return MemorySegment.ofBuffer(in.nioBuffer(in.readerIndex(), bytes));
     }
 
-    private void skipRefused(ByteBuf in) {
-        int skipped = (int) Math.min(refusedBytes, in.readableBytes());
+    private void skipRejected(ByteBuf in) {
+        int skipped = (int) Math.min(rejectedBytes, in.readableBytes());
         in.skipBytes(skipped);
-        refusedBytes -= skipped;
+        rejectedBytes -= skipped;
     }
 
-    private void refuseLength(ByteBuf in, int length) {
+    private void rejectLength(ByteBuf in, int length) {
         var start = in.toString(in.readerIndex(), LENGTH_BYTES, StandardCharsets.US_ASCII);
         boolean first = !receivedAny;
         boolean tls = first && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
         if (tls) {
-            refuse(
+            reject(
                     ServerMetric.CLIENT_TLS_REFUSED,
-                    "the client uses TLS, but this port does not:" + " start the client without tls.enable, or set tls-certificate on this node");
+                    "the client uses TLS, but this port does not:"
+                            + " start the client without tls.enable, or set tls-certificate on this node");
         } else if (first && (start.equals("PROX") || start.equals("\r\n\r\n"))) {
-            refuse(
+            reject(
                     ServerMetric.CLIENT_FRAMES_MALFORMED,
                     "the client uses the PROXY protocol, but proxy-protocol-from does not list its address");
         } else if (first && (start.equals("GET ") || start.equals("POST") || start.equals("HEAD"))) {
-            refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "the client sent HTTP, but this port uses the RocketMQ remoting protocol");
-        } else {
-            refuse(
+            reject(
                     ServerMetric.CLIENT_FRAMES_MALFORMED,
-                    "invalid frame length " + length + ", must be from 1 to "
-                            + (limits.frameBytes() - LENGTH_BYTES));
+                    "the client sent HTTP, but this port uses the RocketMQ remoting protocol");
+        } else {
+            reject(
+                    ServerMetric.CLIENT_FRAMES_MALFORMED,
+                    "invalid frame length " + length + ", must be from 1 to " + (limits.frameBytes() - LENGTH_BYTES));
         }
     }
 
@@ -254,7 +256,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         clients.unfinished(grown);
         if (bytes == 0) unfinishedSinceNanos = COMPLETE;
         else if (unfinishedSinceNanos == COMPLETE || grown < 0) unfinishedSinceNanos = lastUsedNanos;
-        if (grown > 0 && clients.unfinishedBytes() > limits.unfinishedBytes()) clients.refuseHeaviest();
+        if (grown > 0 && clients.unfinishedBytes() > limits.unfinishedBytes()) clients.rejectHeaviest();
     }
 
     /// Received bytes that are not processed yet.
@@ -263,10 +265,11 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     }
 
     /// Unfinished frames hold too many bytes together, and this client's hold the most.
-    void refuseAsHeaviest() {
-        refuse(
+    void rejectAsHeaviest() {
+        reject(
                 ServerMetric.CLIENT_INBOUND_FULL,
-                "incomplete frames of all clients hold " + clients.unfinishedBytes() + " bytes, the limit is " + limits.unfinishedBytes() + ", and this client holds the most: " + unfinishedBytes);
+                "incomplete frames of all clients hold " + clients.unfinishedBytes() + " bytes, the limit is "
+                        + limits.unfinishedBytes() + ", and this client holds the most: " + unfinishedBytes);
         // The memory is freed with the connection; other clients must not be closed for it until then.
         clients.unfinished(-unfinishedBytes);
         unfinishedBytes = 0;
@@ -286,15 +289,15 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (progress || queued == 0) lastDrainedNanos = now;
         if (progress) lastUsedNanos = now;
         if (queued > limits.outboundBytes()) {
-            refuse(ServerMetric.CLIENT_STALLED_CLOSED, queued + " bytes of responses are unread");
+            reject(ServerMetric.CLIENT_STALLED_CLOSED, queued + " bytes of responses are unread");
         } else if (now - lastDrainedNanos > limits.stalled().toNanos()) {
-            refuse(
+            reject(
                     ServerMetric.CLIENT_STALLED_CLOSED,
                     "has read nothing for " + limits.stalled() + ", bytes=" + queued);
         } else if (queued == 0 && now - lastUsedNanos > limits.idle().toNanos()) {
-            refuse(ServerMetric.CLIENT_IDLE_CLOSED, "idle for " + limits.idle());
+            reject(ServerMetric.CLIENT_IDLE_CLOSED, "idle for " + limits.idle());
         } else if (isSlow(now)) {
-            refuse(ServerMetric.CLIENT_FRAMES_SLOW, "a frame did not complete within " + limits.frameDeadline());
+            reject(ServerMetric.CLIENT_FRAMES_SLOW, "a frame did not complete within " + limits.frameDeadline());
         }
     }
 
@@ -329,11 +332,11 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         }
     }
 
-    private void refuse(Metric metric, String why) {
+    private void reject(Metric metric, String why) {
         if (closing) return;
         closing = true;
         meter.add(metric, 1);
-        refusals.refused("client connection closed", connection.remote(), why);
+        rejections.rejected("client connection closed", connection.remote(), why);
         connection.closeNow();
     }
 
@@ -361,9 +364,9 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (cause instanceof IOException) {
             var _ = ctx.close();
         } else if (cause.getCause() instanceof SSLException failure) {
-            refuse(ServerMetric.CLIENT_TLS_FAILED, "TLS handshake failed: " + failure.getMessage());
+            reject(ServerMetric.CLIENT_TLS_FAILED, "TLS handshake failed: " + failure.getMessage());
         } else {
-            refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "failed: " + cause);
+            reject(ServerMetric.CLIENT_FRAMES_MALFORMED, "failed: " + cause);
         }
     }
 }

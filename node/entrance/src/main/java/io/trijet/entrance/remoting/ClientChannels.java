@@ -16,7 +16,7 @@ final class ClientChannels {
     private static final long LOOK_MILLIS = 1_000;
 
     private final EventLoop loop;
-    private final FairTurns turns;
+    private final FairScheduler turns;
     private final Clock clock;
     private final LinkedHashSet<ClientChannel> open = new LinkedHashSet<>();
     private long unfinishedBytes;
@@ -25,13 +25,13 @@ final class ClientChannels {
     private long copiedBytes;
     private boolean looking;
 
-    ClientChannels(EventLoop loop, FairTurns turns, Clock clock) {
+    ClientChannels(EventLoop loop, FairScheduler turns, Clock clock) {
         this.loop = loop;
         this.turns = turns;
         this.clock = clock;
     }
 
-    FairTurns turns() {
+    FairScheduler turns() {
         return turns;
     }
 
@@ -58,11 +58,11 @@ final class ClientChannels {
     }
 
     /// Closes the connection that holds most, and not the newest, which may be any client.
-    void refuseHeaviest() {
+    void rejectHeaviest() {
         open.stream()
                 .filter(client -> !client.isClosing())
                 .max(Comparator.comparingLong(ClientChannel::unfinishedBytes))
-                .ifPresent(ClientChannel::refuseAsHeaviest);
+                .ifPresent(ClientChannel::rejectAsHeaviest);
     }
 
     long unfinishedBytes() {

@@ -124,10 +124,7 @@ final class ClientPort {
         if (!isWanted) return;
         meter.add(ServerMetric.CLIENT_PORTS_NOT_OPENED, 1);
         if (trouble.isEmpty())
-            LOG.warn(
-                    "client port cannot be reopened yet, retrying address={} reason=\"{}\"",
-                    address,
-                    why.toString());
+            LOG.warn("client port cannot be reopened yet, retrying address={} reason=\"{}\"", address, why.toString());
         trouble = Optional.of("the client port " + address + " cannot be reopened: " + why.getMessage());
         var _ = owner.schedule(this::bind, AGAIN.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -15,7 +15,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.metrics.ServerMetric;
-import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.PortTls;
 import io.trijet.runtime.tls.TlsMode;
 import java.io.IOException;
@@ -65,22 +65,23 @@ public final class Listener implements AutoCloseable {
         this.openFiles = openFiles;
         this.tls = tls;
         this.handler = handler;
-        this.counts = new Counts(meter, new RefusalLog(LOG, clock));
+        this.counts = new Counts(meter, new RejectionLog(LOG, clock));
         for (var each : loops.group()) {
             var loop = (SingleThreadEventLoop) each;
-            clients.put(loop, new ClientChannels(loop, new FairTurns(clock, FairTurns.Passes.of(loop)), clock));
+            clients.put(loop, new ClientChannels(loop, new FairScheduler(clock, FairScheduler.Passes.of(loop)), clock));
         }
     }
 
     /// Why fewer clients are accepted than `max-connections` says.
     public Optional<String> shortage() {
-        long most = limits.connectionsWith(openFiles.getAsLong());
-        return most < limits.connections() ? Optional.of(limitText(most)) : Optional.empty();
+        long max = limits.connectionsWith(openFiles.getAsLong());
+        return max < limits.connections() ? Optional.of(limitText(max)) : Optional.empty();
     }
 
-    private String limitText(long most) {
-        if (most == limits.connections()) return most + " connections (max-connections)";
-        return most + " connections: the process may open " + openFiles.getAsLong() + " files (ulimit -n) and reserves " + limits.filesKept() + " for itself (files-kept)";
+    private String limitText(long max) {
+        if (max == limits.connections()) return max + " connections (max-connections)";
+        return max + " connections: the process may open " + openFiles.getAsLong() + " files (ulimit -n) and reserves "
+                + limits.filesKept() + " for itself (files-kept)";
     }
 
     /// Listens on another address and returns the bound one (the port may have been 0).
@@ -143,7 +144,7 @@ public final class Listener implements AutoCloseable {
                 },
                 why -> {
                     counts.meter().add(ServerMetric.CLIENT_PROXY_HEADERS_REFUSED, 1);
-                    counts.refusals().refused("client connection closed", channel.remoteAddress(), why);
+                    counts.refusals().rejected("client connection closed", channel.remoteAddress(), why);
                 });
     }
 
@@ -197,11 +198,11 @@ public final class Listener implements AutoCloseable {
         channel.closeFuture()
                 .addListener(_ -> counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, open.decrementAndGet()));
         if (isShutOut(channel)) return false;
-        long most = limits.connectionsWith(openFiles.getAsLong());
-        if (count > most) {
+        long max = limits.connectionsWith(openFiles.getAsLong());
+        if (count > max) {
             counts.meter().add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
-            var why = "already " + limitText(most);
-            counts.refusals().refused("client connection rejected", channel.remoteAddress(), why);
+            var why = "already " + limitText(max);
+            counts.refusals().rejected("client connection rejected", channel.remoteAddress(), why);
             var _ = channel.close();
             return false;
         }
@@ -228,7 +229,7 @@ public final class Listener implements AutoCloseable {
         }
         counts.meter().add(ServerMetric.CLIENT_PLAIN_REFUSED, 1);
         counts.refusals()
-                .refused(
+                .rejected(
                         "client connection closed",
                         channel.remoteAddress(),
                         "this port requires TLS: start the client with tls.enable=true");

@@ -30,31 +30,33 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
     private static final int MAX_EXTENSION_BYTES = 4096;
 
     private final Runnable whenRead;
-    private final Consumer<String> whenRefused;
+    private final Consumer<String> whenRejected;
     private final Future<?> deadline;
     private boolean isOver;
 
-    private ProxyHeader(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRefused) {
+    private ProxyHeader(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRejected) {
         this.whenRead = whenRead;
-        this.whenRefused = whenRefused;
+        this.whenRejected = whenRejected;
         deadline = channel.eventLoop()
                 .schedule(
-                        () -> refuse(channel, "nothing was received within " + within), within.toNanos(), TimeUnit.NANOSECONDS);
+                        () -> reject(channel, "nothing was received within " + within),
+                        within.toNanos(),
+                        TimeUnit.NANOSECONDS);
     }
 
-    /// `whenRead` adds the handlers that take over. If the connection is closed instead, `whenRefused` receives the
+    /// `whenRead` adds the handlers that take over. If the connection is closed instead, `whenRejected` receives the
     /// reason.
-    static void expect(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRefused) {
+    static void expect(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRejected) {
         channel.pipeline()
                 .addLast(
                         new HAProxyMessageDecoder(MAX_EXTENSION_BYTES, true),
-                        new ProxyHeader(channel, within, whenRead, whenRefused));
+                        new ProxyHeader(channel, within, whenRead, whenRejected));
     }
 
     /// The client's address as reported by a load balancer, or else the socket's remote address.
     public static Address clientOf(Channel channel) {
-        var told = channel.attr(CLIENT).get();
-        if (told != null) return told;
+        var reported = channel.attr(CLIENT).get();
+        if (reported != null) return reported;
         return channel.remoteAddress() instanceof InetSocketAddress socket
                 ? new Address(socket.getAddress().getHostAddress(), socket.getPort())
                 : new Address("unknown", 0);
@@ -93,13 +95,13 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
             var _ = ctx.close();
-        } else refuse(ctx.channel(), "the peer sent other data");
+        } else reject(ctx.channel(), "the peer sent other data");
     }
 
-    private void refuse(Channel channel, String why) {
+    private void reject(Channel channel, String why) {
         if (isOver) return;
         end();
-        whenRefused.accept("proxy-protocol-from lists this address, so a PROXY header must come first, but " + why);
+        whenRejected.accept("proxy-protocol-from lists this address, so a PROXY header must come first, but " + why);
         var _ = channel.close();
     }
 

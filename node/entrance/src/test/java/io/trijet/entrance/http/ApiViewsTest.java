@@ -87,16 +87,16 @@ class ApiViewsTest {
                 false,
                 0,
                 0,
-                List.of(group(FIRST, ofFirst), group(SECOND, ofSecond)),
+                List.of(shard(FIRST, ofFirst), shard(SECOND, ofSecond)),
                 () -> List.of(client),
                 Map.of());
     }
 
-    private ShardView group(BrokerState state, SortedMap<QueueKey, QueueRange> ranges) {
-        return group(state, ranges, new Leadership.Leading(1), SELF, List.of());
+    private ShardView shard(BrokerState state, SortedMap<QueueKey, QueueRange> ranges) {
+        return shard(state, ranges, new Leadership.Leading(1), SELF, List.of());
     }
 
-    private ShardView group(
+    private ShardView shard(
             BrokerState state,
             SortedMap<QueueKey, QueueRange> ranges,
             Leadership leadership,
@@ -134,9 +134,9 @@ class ApiViewsTest {
         var other = new NodeId("n2");
         var replicas = List.of(replica(SELF), replica(leader), replica(other));
         var following = new Leadership.Following(1, Optional.of(leader));
-        var group = group(FIRST, ofFirst, following, leader, replicas);
+        var shard = shard(FIRST, ofFirst, following, leader, replicas);
         var view = new NodeView(
-                "trijet", "id", SELF, true, Optional.empty(), false, 0, 0, List.of(group), List::of, Map.of());
+                "trijet", "id", SELF, true, Optional.empty(), false, 0, 0, List.of(shard), List::of, Map.of());
         assertThat(ApiViews.replicaRows(view))
                 .extracting(row -> row.replica().end(), row -> row.replica().lagBytes())
                 .containsExactly(

@@ -93,7 +93,7 @@ final class ChecksumRouteTest {
         try (var socket = asked()) {
             var caller = caller();
             read(socket.getInputStream(), "1\r\n\n\r\n");
-            caller.refused("another range is being read");
+            caller.rejected("another range is being read");
             var rest = new String(socket.getInputStream().readAllBytes(), UTF_8);
             assertThat(rest).doesNotContain("0\r\n\r\n");
         }

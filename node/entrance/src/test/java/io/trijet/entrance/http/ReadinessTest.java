@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
@@ -38,7 +38,7 @@ class ReadinessTest {
     private Set<NodeId> voters = Set.of(SELF);
     private Optional<String> portTrouble = Optional.empty();
 
-    private List<Refusal> refusals = List.of();
+    private List<Rejection> rejections = List.of();
 
     private List<String> reasons() {
         return Readiness.reasons(Optional.of(view()), leaderless, portTrouble);
@@ -66,7 +66,7 @@ class ReadinessTest {
                 RecoveryStatus.NEVER,
                 List.of(),
                 List.of(row, other));
-        var group = new ShardView(
+        var shard = new ShardView(
                 "broker-a",
                 replication,
                 100,
@@ -74,15 +74,15 @@ class ReadinessTest {
                 Collections.emptySortedMap(),
                 List.of(),
                 0,
-                refusals,
+                rejections,
                 Map::of);
         return new NodeView(
-                "cluster", "id", SELF, isServing, shutBecause, isDrained, 0, 0.1, List.of(group), List::of, Map.of());
+                "cluster", "id", SELF, isServing, shutBecause, isDrained, 0, 0.1, List.of(shard), List::of, Map.of());
     }
 
     @Test
     void a_ready_node_says_what_it_refuses_all_the_same() {
-        refusals = List.of(new Refusal(Refusal.Kind.SENDS, "the disk is full"));
+        rejections = List.of(new Rejection(Rejection.Kind.SENDS, "the disk is full"));
         var health = Health.of(reasons(), Optional.of(view()), List.of("the certificate expires"));
         assertThat(health.isReady()).isTrue();
         assertThat(health.notes())

@@ -62,12 +62,12 @@ class MetersTest {
         var known = Meters.known().stream()
                 .collect(Collectors.toMap(
                         metric -> metric.getClass().getSimpleName() + "." + metric.name(), Metric::kind));
-        var telling = Pattern.compile("\\.(add|set|observe)\\(\\s*(\\w+Metric\\.[A-Z_]+)");
+        var reporting = Pattern.compile("\\.(add|set|observe)\\(\\s*(\\w+Metric\\.[A-Z_]+)");
         var found = new ArrayList<String>();
         try (var files = Files.walk(Path.of("..", ".."))) {
             for (var file : files.filter(MetersTest::isMain).toList()) {
                 for (var match :
-                        telling.matcher(Files.readString(file)).results().toList()) {
+                        reporting.matcher(Files.readString(file)).results().toList()) {
                     found.add(match.group(2));
                     assertThat(known).as(file.toString()).containsEntry(match.group(2), kinds.get(match.group(1)));
                 }

@@ -9,7 +9,7 @@ import io.trijet.environment.Metric.Kind;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.quota.Excesses;
+import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.StateChange.GroupDelivery;
@@ -47,9 +47,10 @@ class MonitoringTest {
         var view = ViewMetricsTest.view(new Leadership.Leading(1), state);
         var registry = new PrometheusRegistry();
         var meters = new Meters(registry);
-        for (var metric : Meters.known()) tell(meters, metric);
-        var excess = new Excesses.Total(new SettingScope(SettingScope.Kind.USER, "ann"), QuotaKind.MESSAGES_IN, 2, 1);
-        QuotaMetrics.register(registry, () -> List.of(excess));
+        for (var metric : Meters.known()) report(meters, metric);
+        var violation =
+                new QuotaViolations.Total(new SettingScope(SettingScope.Kind.USER, "ann"), QuotaKind.MESSAGES_IN, 2, 1);
+        QuotaMetrics.register(registry, () -> List.of(violation));
         var text = new String(
                 new PrometheusText(registry).write(Optional.of(view), true, _ -> Map.of()), StandardCharsets.UTF_8);
         var found = new TreeMap<String, String>();
@@ -60,7 +61,7 @@ class MonitoringTest {
         return found;
     }
 
-    private static void tell(Meters meters, Metric metric) {
+    private static void report(Meters meters, Metric metric) {
         if (metric.kind() == Kind.GAUGE) meters.set(metric, 1);
         if (metric.kind() == Kind.HISTOGRAM) meters.observe(metric, 1);
     }

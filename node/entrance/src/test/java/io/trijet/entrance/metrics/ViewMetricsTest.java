@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
-import io.trijet.broker.view.Refusal;
+import io.trijet.broker.view.Rejection;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
@@ -40,12 +40,12 @@ class ViewMetricsTest {
         return view(leadership, state, List.of());
     }
 
-    private static NodeView view(Leadership leadership, BrokerState state, List<Refusal> refusals) {
-        return view(List.of(shard("broker-a", leadership, 0, state, refusals)));
+    private static NodeView view(Leadership leadership, BrokerState state, List<Rejection> rejections) {
+        return view(List.of(shard("broker-a", leadership, 0, state, rejections)));
     }
 
     private static ShardView shard(
-            String name, Leadership leadership, long end, BrokerState state, List<Refusal> refusals) {
+            String name, Leadership leadership, long end, BrokerState state, List<Rejection> rejections) {
         var replicas = List.of(replica(SELF, 0), replica(LEADER, 0), replica(OTHER, 4_000_000));
         var replication = new ReplicationView(
                 name,
@@ -66,7 +66,7 @@ class ViewMetricsTest {
                 RecoveryStatus.NEVER,
                 List.of(),
                 replicas);
-        return new ShardView(name, replication, 0, state, new TreeMap<>(), List.of(), 0, refusals, Map::of);
+        return new ShardView(name, replication, 0, state, new TreeMap<>(), List.of(), 0, rejections, Map::of);
     }
 
     private static NodeView view(List<ShardView> shards) {
@@ -115,7 +115,7 @@ class ViewMetricsTest {
     @Test
     void a_leader_that_takes_no_messages_may_only_be_read() {
         var leading = new Leadership.Leading(1);
-        var full = view(leading, new BrokerState(), List.of(new Refusal(Refusal.Kind.SENDS, "the disk is full")));
+        var full = view(leading, new BrokerState(), List.of(new Rejection(Rejection.Kind.SENDS, "the disk is full")));
 
         assertThat(value(view(leading), "rocketmq_broker_permission")).isEqualTo(6);
         assertThat(value(full, "rocketmq_broker_permission")).isEqualTo(4);

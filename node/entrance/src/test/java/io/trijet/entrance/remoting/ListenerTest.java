@@ -149,7 +149,7 @@ class ListenerTest {
     @Test
     void requests_that_take_many_passes_of_the_loop_are_answered_in_order() throws Exception {
         handler = (frame, from) -> {
-            LockSupport.parkNanos(FairTurns.TURN_NANOS);
+            LockSupport.parkNanos(FairScheduler.TURN_NANOS);
             echo(frame, from);
         };
         var clients = List.of(connect(), connect());
@@ -331,14 +331,14 @@ class ListenerTest {
         var first = connect();
         var second = connect();
         var third = connect();
-        var most = ByteBuffer.allocate(FRAME_LIMIT - 1).putInt(FRAME_LIMIT - 4).array();
-        first.getOutputStream().write(most);
-        second.getOutputStream().write(most);
-        third.getOutputStream().write(most);
+        var max = ByteBuffer.allocate(FRAME_LIMIT - 1).putInt(FRAME_LIMIT - 4).array();
+        first.getOutputStream().write(max);
+        second.getOutputStream().write(max);
+        third.getOutputStream().write(max);
         awaitCount(ServerMetric.CLIENT_INBOUND_FULL, 1);
     }
 
-    private boolean isRefused() throws IOException {
+    private boolean isRejected() throws IOException {
         try (var socket = new Socket(address.host(), address.port())) {
             // Between the last close and the socket's end the kernel may still take one, and resets it.
             return isClosed(socket);
@@ -372,8 +372,8 @@ class ListenerTest {
         listener.shut();
         assertThat(isClosed(first)).isTrue();
         assertThat(isClosed(second)).isTrue();
-        assertThat(isRefused()).isTrue();
-        assertThat(isRefused()).isTrue();
+        assertThat(isRejected()).isTrue();
+        assertThat(isRejected()).isTrue();
         assertThat(meter.count(ServerMetric.CLIENTS_SHUT_OUT)).isGreaterThanOrEqualTo(2);
 
         listener.open();
@@ -453,7 +453,7 @@ class ListenerTest {
             waiting.getOutputStream().write(frame("blocks"));
             assertThat(isClosed(waiting)).isTrue();
             assertThat(isClosed(idle)).isTrue();
-            assertThat(isRefused()).isTrue();
+            assertThat(isRejected()).isTrue();
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> detector.trouble().isPresent());
@@ -484,18 +484,18 @@ class ListenerTest {
         awaitServed();
         listener.open();
         listener.shut();
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(this::isRefused);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(this::isRejected);
     }
 
     @Test
     void who_leaves_opens_no_more() throws Exception {
         listener.stopAccepting();
         listener.open();
-        assertThat(isRefused()).isTrue();
+        assertThat(isRejected()).isTrue();
         listener.shut();
         listener.open();
         listener.stopAccepting();
-        assertThat(isRefused()).isTrue();
+        assertThat(isRejected()).isTrue();
     }
 
     @Test

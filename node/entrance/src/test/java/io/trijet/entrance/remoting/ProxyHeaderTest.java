@@ -81,7 +81,7 @@ final class ProxyHeaderTest {
                         .array());
     }
 
-    private void awaitRefused(ServerMetric metric) {
+    private void awaitRejected(ServerMetric metric) {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> meter.count(metric) == 1 && meter.count(ServerMetric.CLIENT_CONNECTIONS) == 0);
@@ -120,7 +120,7 @@ final class ProxyHeaderTest {
         connect("192.0.2.0/24");
         write(TEXT_HEADER.getBytes(UTF_8));
 
-        awaitRefused(ServerMetric.CLIENT_FRAMES_MALFORMED);
+        awaitRejected(ServerMetric.CLIENT_FRAMES_MALFORMED);
     }
 
     @Test
@@ -128,7 +128,7 @@ final class ProxyHeaderTest {
         connect("127.0.0.1");
         write((TEXT_HEADER + TEXT_HEADER).getBytes(UTF_8));
 
-        awaitRefused(ServerMetric.CLIENT_FRAMES_MALFORMED);
+        awaitRejected(ServerMetric.CLIENT_FRAMES_MALFORMED);
     }
 
     @ParameterizedTest
@@ -137,7 +137,7 @@ final class ProxyHeaderTest {
         connect("127.0.0.1");
         write(instead.getBytes(UTF_8));
 
-        awaitRefused(ServerMetric.CLIENT_PROXY_HEADERS_REFUSED);
+        awaitRejected(ServerMetric.CLIENT_PROXY_HEADERS_REFUSED);
     }
 
     @Test
@@ -147,6 +147,6 @@ final class ProxyHeaderTest {
         listener.shut();
         write(TEXT_HEADER.getBytes(UTF_8));
 
-        awaitRefused(ServerMetric.CLIENTS_SHUT_OUT);
+        awaitRejected(ServerMetric.CLIENTS_SHUT_OUT);
     }
 }

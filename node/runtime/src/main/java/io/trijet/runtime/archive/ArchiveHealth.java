@@ -68,7 +68,8 @@ final class ArchiveHealth {
     }
 
     private String warning(Operation operation, Outage outage, Instant now) {
-        return "the archive " + place + " has been failing " + operation.plural + " for " + Duration.between(outage.since, now).toSeconds() + " s, so " + operation.consequence + ": "
+        return "the archive " + place + " has been failing " + operation.plural + " for "
+                + Duration.between(outage.since, now).toSeconds() + " s, so " + operation.consequence + ": "
                 + outage.why;
     }
 }

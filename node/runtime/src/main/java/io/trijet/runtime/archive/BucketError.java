@@ -47,7 +47,8 @@ final class BucketError {
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof UnknownHostException) return "unknown host " + line(each.getMessage());
             if (each instanceof CertificateException || each instanceof SSLPeerUnverifiedException)
-                return "its certificate is not trusted (" + line(each.getMessage()) + "); archive-trust must contain its issuer, and the certificate must match the requested host";
+                return "its certificate is not trusted (" + line(each.getMessage())
+                        + "); archive-trust must contain its issuer, and the certificate must match the requested host";
         }
         return line(error instanceof SdkException known ? known.rawMessage() : error.getMessage());
     }

@@ -31,7 +31,8 @@ final class DirectoryStore implements Store {
 
     /// The directory itself is never created: it may be one that was not mounted.
     private Path file(String name) throws IOException {
-        if (!Files.isDirectory(root)) throw new IOException("directory " + root + " does not exist: create or mount it");
+        if (!Files.isDirectory(root))
+            throw new IOException("directory " + root + " does not exist: create or mount it");
         var file = root.resolve(name).normalize();
         if (!file.startsWith(root) || file.equals(root)) throw new IOException("invalid object name: " + name);
         return file;
@@ -50,7 +51,7 @@ final class DirectoryStore implements Store {
             throw e;
         }
         for (var directory = file.getParent(); directory != null && directory.startsWith(root); )
-            directory = forced(directory).getParent();
+            directory = fsynced(directory).getParent();
         return Files.size(file);
     }
 
@@ -68,7 +69,7 @@ final class DirectoryStore implements Store {
         }
     }
 
-    private static Path forced(Path directory) throws IOException {
+    private static Path fsynced(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

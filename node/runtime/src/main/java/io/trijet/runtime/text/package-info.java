@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Text that the node writes: JSON objects (`JsonPage`), human-readable tables (`Table`), and rate-limited log lines
-/// about rejections (`RefusalLog`). Imports no other package of this module.
+/// about rejections (`RejectionLog`). Imports no other package of this module.
 @NullMarked
 package io.trijet.runtime.text;
 

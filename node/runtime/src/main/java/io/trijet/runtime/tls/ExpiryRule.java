@@ -28,7 +28,8 @@ final class ExpiryRule {
         var begins = certificate.getNotBefore().toInstant();
         var ends = certificate.getNotAfter().toInstant();
         if (!now.isBefore(ends))
-            return Optional.of("the TLS certificate expired at " + ends + ": clients that verify it cannot connect. Replace its file; no restart is needed");
+            return Optional.of("the TLS certificate expired at " + ends
+                    + ": clients that verify it cannot connect. Replace its file; no restart is needed");
         if (now.isBefore(begins))
             return Optional.of(
                     "the TLS certificate is not valid before " + begins + ": is this machine's clock correct?");

@@ -40,9 +40,9 @@ public final class NodeTls implements AutoCloseable {
     /// Null if no port speaks TLS.
     private volatile @Nullable TlsContexts contexts;
     /// Why the files' present content is not in use.
-    private volatile Optional<String> refusal = Optional.empty();
+    private volatile Optional<String> rejection = Optional.empty();
     private String fingerprint = "";
-    private Optional<String> told = Optional.empty();
+    private Optional<String> reported = Optional.empty();
 
     private NodeTls(TlsSettings settings, Meter meter) {
         this.settings = settings;
@@ -59,7 +59,7 @@ public final class NodeTls implements AutoCloseable {
             tls.close();
             throw e;
         }
-        tls.tell();
+        tls.report();
         tls.watch.start();
         return tls;
     }
@@ -94,7 +94,7 @@ public final class NodeTls implements AutoCloseable {
         var used = contexts;
         if (used == null) return List.of();
         var warnings = new ArrayList<String>();
-        refusal.ifPresent(warnings::add);
+        rejection.ifPresent(warnings::add);
         ExpiryRule.warning(used.credentials().certificate(), Instant.now()).ifPresent(warnings::add);
         return warnings;
     }
@@ -120,7 +120,7 @@ public final class NodeTls implements AutoCloseable {
             while (true) {
                 Thread.sleep(LOOK);
                 look(files);
-                tell();
+                report();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The node stops.
@@ -139,14 +139,15 @@ public final class NodeTls implements AutoCloseable {
                     credentials.certificate().getNotAfter().toInstant());
         } catch (IOException | RuntimeException e) {
             // Whatever is wrong with these files, the next ones must be noticed.
-            refusal = Optional.of("the new TLS certificate was rejected, the previous one stays in use: " + e.getMessage());
+            rejection = Optional.of(
+                    "the new TLS certificate was rejected, the previous one stays in use: " + e.getMessage());
         }
     }
 
     private void take(CertificateFiles files) throws IOException {
         fingerprint = files.fingerprint();
         contexts = TlsContexts.of(files.read(), settings.asked().clients());
-        refusal = Optional.empty();
+        rejection = Optional.empty();
         var certificate = known().credentials().certificate();
         set(ServerMetric.TLS_CERTIFICATE_EXPIRY, certificate.getNotAfter().toInstant());
         set(ServerMetric.TLS_CERTIFICATE_RENEWAL, ExpiryRule.renewal(certificate));
@@ -157,10 +158,10 @@ public final class NodeTls implements AutoCloseable {
     }
 
     /// Logs the warnings when they change.
-    private void tell() {
+    private void report() {
         var now = warnings().isEmpty() ? Optional.<String>empty() : Optional.of(String.join("; ", warnings()));
-        if (now.isPresent() && !now.equals(told)) LOG.warn("{}", now.get());
-        told = now;
+        if (now.isPresent() && !now.equals(reported)) LOG.warn("{}", now.get());
+        reported = now;
     }
 
     @Override

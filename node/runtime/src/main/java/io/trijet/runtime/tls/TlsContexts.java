@@ -69,7 +69,9 @@ record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext a
                     || !accepts.handshakeFuture().isSuccess())
                 throw new IOException("a test handshake with this certificate and key failed");
         } catch (RuntimeException e) {
-            throw new IOException("the key does not match the certificate: use a key and a certificate that were created together", e);
+            throw new IOException(
+                    "the key does not match the certificate: use a key and a certificate that were created together",
+                    e);
         } finally {
             server.finishAndReleaseAll();
             client.finishAndReleaseAll();

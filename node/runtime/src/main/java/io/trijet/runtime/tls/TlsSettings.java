@@ -27,7 +27,7 @@ public record TlsSettings(
                     "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' creates both)");
         boolean hasTrust = files.flatMap(CertificateFiles::trust).isPresent();
         if (asked.isAnybody() && !hasTrust)
-            throw new IllegalArgumentException(
-                    "tls-client-auth and http-tls-client-auth need tls-trust:" + " the CA certificates that may issue client certificates");
+            throw new IllegalArgumentException("tls-client-auth and http-tls-client-auth need tls-trust:"
+                    + " the CA certificates that may issue client certificates");
     }
 }

@@ -42,7 +42,7 @@ final class RegistrationLink implements Runnable {
     private final CallerIdentity identity;
     private final Meter meter;
     private final CountDownLatch stop;
-    private Optional<BrokerRegistration> told = Optional.empty();
+    private Optional<BrokerRegistration> reported = Optional.empty();
     private long version;
     private long versionMillis;
     private long lookedNanos;
@@ -88,7 +88,7 @@ final class RegistrationLink implements Runnable {
 
     /// Until the connection fails, or the node stops.
     private void converse() throws InterruptedException {
-        told = Optional.empty();
+        reported = Optional.empty();
         try (var client = RemotingClient.connect(nameServer, PATIENCE, identity)) {
             do {
                 keep(client);
@@ -107,7 +107,7 @@ final class RegistrationLink implements Runnable {
             return;
         }
         long now = System.nanoTime();
-        boolean isNews = trouble.isEmpty() && !wanted.equals(told);
+        boolean isNews = trouble.isEmpty() && !wanted.equals(reported);
         if (!isNews && now - lookedNanos < LOOK.toNanos()) return;
         lookedNanos = now;
         var seen = ClusterInfo.fromJson(
@@ -116,16 +116,18 @@ final class RegistrationLink implements Runnable {
         var stranger = RegistrationRule.stranger(seen, broker(), source.ownAddresses());
         if (stranger.isPresent()) {
             takeBack(client);
-            fail("a broker of another cluster, at " + stranger.get() + ", is registered under this name: choose other broker" + " names for this cluster (groups), or remove that broker");
+            fail("a broker of another cluster, at " + stranger.get()
+                    + ", is registered under this name: choose other broker"
+                    + " names for this cluster (groups), or remove that broker");
             return;
         }
         boolean isDue = now - registeredNanos >= REFRESH.toNanos();
-        if (!wanted.equals(told) || isDue || !RegistrationRule.isKnown(seen, wanted.get()))
+        if (!wanted.equals(reported) || isDue || !RegistrationRule.isKnown(seen, wanted.get()))
             register(client, wanted.get(), seen);
     }
 
     private void register(RemotingClient client, BrokerRegistration wanted, ClusterInfo seen) throws IOException {
-        if (!told.equals(Optional.of(wanted))) {
+        if (!reported.equals(Optional.of(wanted))) {
             version++;
             versionMillis = System.currentTimeMillis();
         }
@@ -137,8 +139,8 @@ final class RegistrationLink implements Runnable {
             throw new IOException("it is a node of this cluster: remove it from register-with");
         require(RequestCode.REGISTER_BROKER, answer);
         registeredNanos = System.nanoTime();
-        boolean isOther = told.isEmpty() || told.get().id() != wanted.id();
-        told = Optional.of(wanted);
+        boolean isOther = reported.isEmpty() || reported.get().id() != wanted.id();
+        reported = Optional.of(wanted);
         trouble = Optional.empty();
         if (isOther)
             LOG.info(
@@ -152,9 +154,9 @@ final class RegistrationLink implements Runnable {
     }
 
     private void takeBack(RemotingClient client) throws IOException {
-        if (told.isEmpty()) return;
-        ask(client, RequestCode.UNREGISTER_BROKER, told.get().identity(), Response.NO_BODY);
-        told = Optional.empty();
+        if (reported.isEmpty()) return;
+        ask(client, RequestCode.UNREGISTER_BROKER, reported.get().identity(), Response.NO_BODY);
+        reported = Optional.empty();
         LOG.info("unregistered broker={} name-server={}", broker(), nameServer);
     }
 
@@ -164,7 +166,8 @@ final class RegistrationLink implements Runnable {
 
     private static Frame require(int code, Frame answer) throws IOException {
         if (answer.code() != ResponseCode.SUCCESS)
-            throw new IOException("it responded to request " + code + " with code " + answer.code() + ": " + answer.remark());
+            throw new IOException(
+                    "it responded to request " + code + " with code " + answer.code() + ": " + answer.remark());
         return answer;
     }
 

@@ -3,7 +3,7 @@ package io.trijet.broker.group;
 
 import io.trijet.environment.Address;
 import io.trijet.fuzz.input.FuzzTarget;
-import io.trijet.fuzz.input.Requests;
+import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.Language;
@@ -28,7 +28,7 @@ public final class RegistrationMessageAttack implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
         var heartbeat = Heartbeat.fromJson(
-                Json.read(MemorySegment.ofArray(Requests.HEARTBEAT.getBytes(StandardCharsets.UTF_8))));
+                Json.read(MemorySegment.ofArray(RequestInputs.HEARTBEAT.getBytes(StandardCharsets.UTF_8))));
         var client = Client.of(heartbeat, new Address("10.0.0.1", 7), Language.JAVA, 495);
         var entries = List.of(
                 new RegistrationMessage.Entry("1", Optional.of(client)),

@@ -19,11 +19,12 @@ public final class GuardAttack implements FuzzTarget {
         var lines = new String(input, StandardCharsets.UTF_8).split("\n", 4);
         if (lines.length < 4) return;
         var asked = new RequestSource(lines[0], lines[1], lines[2], false);
-        boolean mayRead = RULE.refuseHost(asked).isEmpty();
+        boolean mayRead = RULE.rejectHost(asked).isEmpty();
         boolean mayChange =
-                mayRead && HttpAccess.isJson(lines[3]) && RULE.refusePage(asked).isEmpty();
+                mayRead && HttpAccess.isJson(lines[3]) && RULE.rejectPage(asked).isEmpty();
         boolean isForeignPage = !asked.origin().isEmpty() && !asked.origin().endsWith("//" + asked.host());
-        if (isForeignPage && mayChange) throw new AssertionError("a cross-site page is allowed to make changes: " + asked);
+        if (isForeignPage && mayChange)
+            throw new AssertionError("a cross-site page is allowed to make changes: " + asked);
     }
 
     @Override

@@ -7,11 +7,11 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Clock;
 import io.trijet.fuzz.input.FuzzTarget;
-import io.trijet.fuzz.input.Requests;
+import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.runtime.Outboxes;
-import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.text.RejectionLog;
 import io.trijet.world.RecordingMeter;
 import io.trijet.world.VirtualClock;
 import io.trijet.world.World;
@@ -36,13 +36,13 @@ public final class StreamAttack implements FuzzTarget {
     private static final Clock STANDING = new VirtualClock(new World(1));
 
     /// So short that every few requests have to wait for the loop's next pass.
-    private static FairTurns shortTurns(EventLoop loop) {
+    private static FairScheduler shortTurns(EventLoop loop) {
         var eachLookTakesTime = new Clock() {
             private long now;
 
             @Override
             public long nanos() {
-                return now += FairTurns.PASS_NANOS / 4;
+                return now += FairScheduler.PASS_NANOS / 4;
             }
 
             @Override
@@ -50,7 +50,7 @@ public final class StreamAttack implements FuzzTarget {
                 return 0;
             }
         };
-        return new FairTurns(eachLookTakesTime, new FairTurns.Passes(loop, loop));
+        return new FairScheduler(eachLookTakesTime, new FairScheduler.Passes(loop, loop));
     }
 
     /// The decoded and rejected frames of a stream.
@@ -70,7 +70,7 @@ public final class StreamAttack implements FuzzTarget {
         var channel = new EmbeddedChannel();
         var outbox = Outboxes.of(channel);
         var counts = new ClientChannel.Counts(
-                new RecordingMeter(), new RefusalLog(LoggerFactory.getLogger(StreamAttack.class), STANDING));
+                new RecordingMeter(), new RejectionLog(LoggerFactory.getLogger(StreamAttack.class), STANDING));
         FrameHandler handler = (frame, _) -> {
             frames.add(HexFormat.of().formatHex(frame.toArray(ValueLayout.JAVA_BYTE)));
             FrameCodec.decode(frame, Limits.DEFAULT);
@@ -95,7 +95,7 @@ public final class StreamAttack implements FuzzTarget {
         var seeds = new ArrayList<byte[]>();
         var all = new ByteArrayOutputStream();
         all.write(3);
-        for (var request : Requests.wellFormed().subList(0, 4))
+        for (var request : RequestInputs.wellFormed().subList(0, 4))
             all.writeBytes(FrameCodec.encode(request).toArray(ValueLayout.JAVA_BYTE));
         seeds.add(all.toByteArray());
         seeds.add(ByteBuffer.allocate(9).put((byte) 1).putInt(4).putInt(0).array());

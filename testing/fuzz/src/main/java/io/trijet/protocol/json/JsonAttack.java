@@ -44,9 +44,9 @@ public final class JsonAttack implements FuzzTarget {
         }
     }
 
-    private static void ask(Supplier<Object> question) {
+    private static void ask(Supplier<Object> query) {
         try {
-            if (question.get() == null) throw new AssertionError("an accessor returned null");
+            if (query.get() == null) throw new AssertionError("an accessor returned null");
         } catch (MalformedJsonException e) {
             if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }

@@ -27,7 +27,7 @@ public final class MessageAttack implements FuzzTarget {
         boolean isAscii = message.topic().chars().allMatch(c -> c < 0x80);
         if (!isAscii) return;
         var draft = message.toDraft();
-        var place = new Placement(
+        var place = new MessagePlacement(
                 message.queueOffset(), message.physicalOffset(), message.storeTimestamp(), message.storeHost());
         var bytes = MemorySegment.ofArray(new byte[MessageCodec.size(draft, message.storeHost())]);
         MessageCodec.encode(bytes, 0, draft, place);
@@ -63,7 +63,8 @@ public final class MessageAttack implements FuzzTarget {
                 MessageProperties.of(Map.of("TAGS", "a", "KEYS", "k1 k2")),
                 MemorySegment.ofArray(new byte[] {1, 2, 3}));
         var bytes = new byte[MessageCodec.size(draft, from)];
-        MessageCodec.encode(MemorySegment.ofArray(bytes), 0, draft, new Placement(5, 4096, 1_700_000_000_001L, from));
+        MessageCodec.encode(
+                MemorySegment.ofArray(bytes), 0, draft, new MessagePlacement(5, 4096, 1_700_000_000_001L, from));
         return bytes;
     }
 }

@@ -34,7 +34,8 @@ public final class PropertiesAttack implements FuzzTarget {
             throw new AssertionError("not changed: " + changed);
         if (!properties.plus(changed).get("TAGS").equals(Optional.of("x")))
             throw new AssertionError("not added: " + changed);
-        if (properties.containsAny("TAGS", "KEYS") && input.length < 4) throw new AssertionError("found a property in an input too short to hold it");
+        if (properties.containsAny("TAGS", "KEYS") && input.length < 4)
+            throw new AssertionError("found a property in an input too short to hold it");
         properties.tagHash();
     }
 

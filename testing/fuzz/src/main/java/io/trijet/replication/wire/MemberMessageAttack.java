@@ -8,8 +8,8 @@ import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.TermStart;
-import io.trijet.storage.kept.KeptAnswer;
-import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -79,10 +79,11 @@ public final class MemberMessageAttack implements FuzzTarget {
                         new MemberMessage.SnapshotReceived(2048, 5, 100),
                         new MemberMessage.FetchRange(2048, 5, POINT, POINT, 512),
                         new MemberMessage.Range(2048, 5, 512, body),
-                        new MemberMessage.FetchKept(2048, 5, new KeptAsk(new KeptPoint(8192, 4096, 9), 9000, 7, 512)),
-                        new MemberMessage.Kept(2048, 5, new KeptAnswer.Piece(7, 520, 512, body)),
-                        new MemberMessage.Kept(2048, 5, new KeptAnswer.Whole(8192)),
-                        new MemberMessage.Kept(2048, 5, new KeptAnswer.Unknown()),
+                        new MemberMessage.FetchKept(
+                                2048, 5, new KeptFetchRequest(new KeptPoint(8192, 4096, 9), 9000, 7, 512)),
+                        new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Piece(7, 520, 512, body)),
+                        new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Whole(8192)),
+                        new MemberMessage.Kept(2048, 5, new KeptFetchResponse.Unknown()),
                         new MemberMessage.Unsound(2048, 5, 4096),
                         new MemberMessage.DirectoryReport(
                                 2048, Optional.of(new DirectoryState("abc", 3, -9, 2048, 4096)), Optional.empty()),

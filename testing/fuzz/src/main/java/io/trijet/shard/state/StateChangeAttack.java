@@ -22,7 +22,8 @@ public final class StateChangeAttack implements FuzzTarget {
         try {
             var change = StateChangeCodec.decode(MemorySegment.ofArray(input));
             var again = StateChangeCodec.decode(MemorySegment.ofArray(StateChangeCodec.encode(change)));
-            if (!again.equals(change)) throw new AssertionError("decoded " + change + ", but the round trip gave " + again);
+            if (!again.equals(change))
+                throw new AssertionError("decoded " + change + ", but the round trip gave " + again);
             new BrokerState().after(change);
         } catch (UnknownStateException e) {
             if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);

@@ -65,7 +65,7 @@ final class Backend {
     void learnPorts(OneAddress address) throws InterruptedException {
         try {
             ports = address.targetsOf(node, http).ports();
-        } catch (IOException | NodeApiClient.Refused _) {
+        } catch (IOException | NodeApiClient.Rejected _) {
             // It is asked again after a later check.
         }
     }
@@ -79,7 +79,7 @@ final class Backend {
         try {
             http.get(node, path, ANSWERS_WITHIN);
             return 200;
-        } catch (NodeApiClient.Refused e) {
+        } catch (NodeApiClient.Rejected e) {
             return e.status();
         } catch (IOException _) {
             return 0;

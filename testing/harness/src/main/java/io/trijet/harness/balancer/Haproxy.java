@@ -28,7 +28,7 @@ public record Haproxy(BackgroundCommand command) implements AutoCloseable {
         var targets = new ArrayList<BalancerTargets>();
         try {
             for (var node : plan.nodes()) targets.add(address.targetsOf(node, http));
-        } catch (NodeApiClient.Refused e) {
+        } catch (NodeApiClient.Rejected e) {
             throw new IOException("a node did not report its ports: " + e.getMessage(), e);
         }
         return start(

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 ///
 /// `brokers` has one port per broker name; nodes assume that each further port is 100 above the last.
 public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
-    private static final int MOST_BROKER_NAMES = 18;
+    private static final int MAX_BROKER_NAMES = 18;
 
     public OneAddress {
         brokers = List.copyOf(brokers);
@@ -32,7 +32,7 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
     /// In a `PortBlock` of its own.
     public static OneAddress startingAt(int firstPort) {
         var ports = PortPlan.startingAt(firstPort);
-        return new OneAddress(ports.namesrv(0), ports.grpc(0), ports.groups(0, MOST_BROKER_NAMES));
+        return new OneAddress(ports.namesrv(0), ports.grpc(0), ports.shards(0, MAX_BROKER_NAMES));
     }
 
     /// For the configuration of every node.
@@ -59,13 +59,18 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
     /// Asks a node for its ports. It takes the public ones of name server and gRPC for its own, which on one machine
     /// they cannot be.
     BalancerTargets targetsOf(NodePlan node, NodeApiClient http)
-            throws IOException, NodeApiClient.Refused, InterruptedException {
-        var told = AnswerJson.read(http.get(node, "/v1/balancer", Duration.ofSeconds(5)), BalancerTargets.class);
-        var ports = told.ports().stream()
+            throws IOException, NodeApiClient.Rejected, InterruptedException {
+        var reported = AnswerJson.read(http.get(node, "/v1/balancer", Duration.ofSeconds(5)), BalancerTargets.class);
+        var ports = reported.ports().stream()
                 .map(port -> new BalancerTargets.Port(port.name(), port.brokerName(), publicPort(port), port.target()))
                 .toList();
         return new BalancerTargets(
-                told.node(), told.members(), told.publicHost(), told.proxyProtocol(), told.http(), ports);
+                reported.node(),
+                reported.members(),
+                reported.publicHost(),
+                reported.proxyProtocol(),
+                reported.http(),
+                ports);
     }
 
     private int publicPort(BalancerTargets.Port port) {

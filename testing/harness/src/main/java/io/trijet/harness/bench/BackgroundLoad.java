@@ -33,7 +33,7 @@ interface BackgroundLoad extends AutoCloseable {
     void begin() throws Failure, IOException, InterruptedException;
 
     /// What came of it so far, in a sentence.
-    String told();
+    String reported();
 
     @Override
     void close();
@@ -54,8 +54,9 @@ interface BackgroundLoad extends AutoCloseable {
         }
 
         @Override
-        public String told() {
-            return open.stream().filter(SilentConnection::stands).count() + " of " + count + " idle connections were still open at the end";
+        public String reported() {
+            return open.stream().filter(SilentConnection::stands).count() + " of " + count
+                    + " idle connections were still open at the end";
         }
 
         @Override
@@ -67,7 +68,7 @@ interface BackgroundLoad extends AutoCloseable {
     /// Connections that ask for the first messages of the measured topic, those of the warm-up, over and over, and read
     /// no answer. One that the broker closes is opened again.
     static final class SlowReaders implements BackgroundLoad {
-        private static final int QUESTIONS_A_TIME = 16;
+        private static final int REQUESTS_AT_A_TIME = 16;
         /// So that what nobody reads stays with the broker.
         private static final int RECEIVE_BYTES = 4096;
         private static final Duration PAUSE = Duration.ofMillis(100);
@@ -81,7 +82,7 @@ interface BackgroundLoad extends AutoCloseable {
         private final RepeatedTask asking = RepeatedTask.resting(PAUSE, "slow-readers", this::askAll);
         private List<Map.Entry<String, Address>> leaders = List.of();
 
-        /// Open connection. `questions` is what has yet to be written of the round.
+        /// Open connection. `requests` is what has yet to be written of the round.
         private record Connected(SocketChannel channel, ByteBuffer questions) {}
 
         SlowReaders(ClusterAdmin admin, LoadPlan plan, int count) {
@@ -99,20 +100,20 @@ interface BackgroundLoad extends AutoCloseable {
 
         private Connected connect(int number) throws IOException {
             var leader = leaders.get(number % leaders.size());
-            var questions = questions(new Pull(leader.getKey(), plan.topic(), 0));
+            var requests = requests(new Pull(leader.getKey(), plan.topic(), 0));
             var channel = SocketChannel.open();
             channel.socket().setReceiveBufferSize(RECEIVE_BYTES);
             var broker = leader.getValue();
             channel.connect(new InetSocketAddress(broker.host(), broker.port()));
             channel.configureBlocking(false);
-            return new Connected(channel, questions);
+            return new Connected(channel, requests);
         }
 
-        private static ByteBuffer questions(Pull pull) {
+        private static ByteBuffer requests(Pull pull) {
             var fields = pull.fields(0, Duration.ZERO);
             var one = RemotingClient.request(
                     RequestCode.PULL_MESSAGE, 0, fields, Response.NO_BODY, OwnCredentials.identity());
-            var all = ByteBuffer.allocate(one.length * QUESTIONS_A_TIME);
+            var all = ByteBuffer.allocate(one.length * REQUESTS_AT_A_TIME);
             while (all.hasRemaining()) all.put(one);
             return all.flip();
         }
@@ -128,7 +129,7 @@ interface BackgroundLoad extends AutoCloseable {
                 reader.channel.write(reader.questions);
                 if (reader.questions.hasRemaining()) return;
                 reader.questions.rewind();
-                asked.addAndGet(QUESTIONS_A_TIME);
+                asked.addAndGet(REQUESTS_AT_A_TIME);
             } catch (IOException e) {
                 // It is ours to close, and closed only where it could not be opened again.
                 if (reader.channel.isOpen()) cut.incrementAndGet();
@@ -146,8 +147,9 @@ interface BackgroundLoad extends AutoCloseable {
         }
 
         @Override
-        public String told() {
-            return asked + " requests were sent without reading the responses; the brokers closed " + cut + " connections";
+        public String reported() {
+            return asked + " requests were sent without reading the responses; the brokers closed " + cut
+                    + " connections";
         }
 
         @Override
@@ -183,7 +185,7 @@ interface BackgroundLoad extends AutoCloseable {
         }
 
         @Override
-        public String told() {
+        public String reported() {
             return (count - consumers.errors().size()) + " of " + count + " consumers were still waiting at the end";
         }
 
@@ -242,7 +244,7 @@ interface BackgroundLoad extends AutoCloseable {
         }
 
         @Override
-        public String told() {
+        public String reported() {
             double seconds = (System.nanoTime() - beganNanos) / 1e9;
             var text = String.format(
                     Locale.ROOT,

@@ -25,15 +25,16 @@ record BackgroundLoadOption(Kind kind, long amount) {
         REPLICA("MiB of log that a node with an empty disk replicates concurrently", 1 << 20),
         RUNAWAY("sends that another user constantly keeps in flight", 60_000),
         LIMITED(
-                "messages per second per broker name as the quota of another user, who keeps " + RunawayUser.WINDOW + " sends in flight",
+                "messages per second per broker name as the quota of another user, who keeps " + RunawayUser.WINDOW
+                        + " sends in flight",
                 1 << 20);
 
         private final String meaning;
-        private final long most;
+        private final long max;
 
-        Kind(String meaning, long most) {
+        Kind(String meaning, long max) {
             this.meaning = meaning;
-            this.most = most;
+            this.max = max;
         }
 
         private String word() {
@@ -53,8 +54,8 @@ record BackgroundLoadOption(Kind kind, long amount) {
         var kind = Arrays.stream(Kind.values())
                 .filter(each -> each.word().equals(word))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException("--beside: unknown kind '" + word + "'; the kinds are " + KINDS));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("--beside: unknown kind '" + word + "'; the kinds are " + KINDS));
         return new BackgroundLoadOption(kind, amount(kind, equals < 0 ? "" : text.substring(equals + 1)));
     }
 
@@ -65,9 +66,9 @@ record BackgroundLoadOption(Kind kind, long amount) {
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("--beside " + kind.word() + "=N needs a number, not '" + text + "'", e);
         }
-        if (amount < 1 || amount > kind.most)
+        if (amount < 1 || amount > kind.max)
             throw new IllegalArgumentException(
-                    "--beside " + kind.word() + " must be 1 to " + kind.most + ", was " + amount);
+                    "--beside " + kind.word() + " must be 1 to " + kind.max + ", was " + amount);
         return amount;
     }
 
@@ -76,7 +77,7 @@ record BackgroundLoadOption(Kind kind, long amount) {
     }
 
     /// Not begun yet. `own` is the cluster, if this process has started it.
-    BackgroundLoad burden(ClusterAdmin admin, LoadPlan plan, Optional<TemporaryCluster> own) throws Failure {
+    BackgroundLoad background(ClusterAdmin admin, LoadPlan plan, Optional<TemporaryCluster> own) throws Failure {
         int count = Math.toIntExact(amount);
         return switch (kind) {
             case IDLE -> new IdleConnections(admin, count);

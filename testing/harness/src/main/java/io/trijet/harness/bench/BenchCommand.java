@@ -53,7 +53,8 @@ public abstract class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--window",
             paramLabel = "W",
-            description = "sends in flight; the official client then sends" + " asynchronously (default for the lean client: 128)")
+            description = "sends in flight; the official client then sends"
+                    + " asynchronously (default for the lean client: 128)")
     private Optional<Integer> window = Optional.empty();
 
     @Option(names = "--batch", paramLabel = "B", description = "messages per send (default: ${DEFAULT-VALUE})")
@@ -62,8 +63,8 @@ public abstract class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--rate",
             paramLabel = "R",
-            description =
-                    "messages per second; latency is then measured from" + " each send's scheduled time (default: unlimited)")
+            description = "messages per second; latency is then measured from"
+                    + " each send's scheduled time (default: unlimited)")
     private long rate;
 
     @Option(
@@ -103,8 +104,8 @@ public abstract class BenchCommand implements Callable<Integer> {
     private LabPause lab = new LabPause();
 
     /// Settings for measuring modes beside each other.
-    protected record Comparing(
-            SpeedPass.Wish speed,
+    protected record ComparisonOptions(
+            SpeedPass.Options speed,
             ClusterPlan.Flush flush,
             Path below,
             Optional<Path> rocketMq,
@@ -120,15 +121,15 @@ public abstract class BenchCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         if (own.isAgainstEarlierBuild()) return own.measureBothBuilds();
         var plan = plan();
-        var burden = Failure.checked(() -> beside.map(BackgroundLoadOption::parse), BenchOptions.HINT);
+        var background = Failure.checked(() -> beside.map(BackgroundLoadOption::parse), BenchOptions.HINT);
         if (isKafka()) return measureKafka(plan);
-        return isComparing() ? compare(plan) : measure(plan, burden);
+        return isComparing() ? compare(plan) : measure(plan, background);
     }
 
     /// Whether modes are to be measured beside each other.
     protected abstract boolean isComparing();
 
-    protected abstract int compare(Comparing what) throws Failure, InterruptedException;
+    protected abstract int compare(ComparisonOptions what) throws Failure, InterruptedException;
 
     private boolean isKafka() throws Failure {
         return own.peer.product().filter(PeerProduct.KAFKA::equals).isPresent();
@@ -148,37 +149,38 @@ public abstract class BenchCommand implements Callable<Integer> {
             throw new Failure(
                     ExitCode.USAGE,
                     "--compare runs each mode with its defaults, without batching or a rate limit",
-                    "omit --nodes, --groups, --batch, --rate, --topics," + " --delivered, --beside, --client grpc, --users and --tls");
-        var speed = new SpeedPass.Wish(plan.messages(), own.size, plan.inFlight(), own.client == Client.LEAN);
+                    "omit --nodes, --groups, --batch, --rate, --topics,"
+                            + " --delivered, --beside, --client grpc, --users and --tls");
+        var speed = new SpeedPass.Options(plan.messages(), own.size, plan.inFlight(), own.client == Client.LEAN);
         var peer = own.peer.rocketMqFor("--compare");
         var jars = peer.isPresent() ? Optional.of(PeerOption.jars(peer.get(), own.output)) : Optional.<Path>empty();
-        return compare(new Comparing(speed, own.flush, own.below, jars, own.output, own.err(), lab));
+        return compare(new ComparisonOptions(speed, own.flush, own.below, jars, own.output, own.err(), lab));
     }
 
-    private int measure(LoadPlan plan, Optional<BackgroundLoadOption> burden) throws Failure, InterruptedException {
+    private int measure(LoadPlan plan, Optional<BackgroundLoadOption> background) throws Failure, InterruptedException {
         try (var files = own.security.open(own.below);
                 var target = target(files.security())) {
             requireProtected();
             var admin = Connections.admin(target.nameServers());
             Topics.create(admin, plan, own.queues, topics > 1 ? own.progress() : Progress.NONE);
             try (var load = load(target, plan, admin);
-                    var deliveries = delivered ? Deliveries.begin(admin, topic, own.queues) : null) {
+                    var deliveries = delivered ? DeliveryTimes.begin(admin, topic, own.queues) : null) {
                 var run = run(target, load, plan, Optional.ofNullable(deliveries));
-                return burden.isPresent()
-                        ? measureBeside(run, burden.get(), burden.get().burden(admin, plan, target.own()))
+                return background.isPresent()
+                        ? measureBeside(run, background.get(), background.get().background(admin, plan, target.own()))
                         : measureAlone(run, plan);
             }
         }
     }
 
-    private BenchRun run(BenchTarget target, Load load, LoadPlan plan, Optional<Deliveries> deliveries) {
+    private BenchRun run(BenchTarget target, Load load, LoadPlan plan, Optional<DeliveryTimes> deliveries) {
         long unmeasured = warmup.orElse(plan.messages() / 4);
         return new BenchRun(target, load, plan, unmeasured, own.progress(), deliveries, BenchReport.Machine.here());
     }
 
     private int measureKafka(LoadPlan plan) throws Failure, InterruptedException {
         var jars = PeerOption.jars(PeerProduct.KAFKA, own.output);
-        own.output.tell("starting Apache Kafka ...");
+        own.output.report("starting Apache Kafka ...");
         try (var cluster = KafkaCluster.start(own.below, jars, own.queues);
                 var load = KafkaLoad.start(cluster, jars, topic, own.queues)) {
             return measureAlone(run(BenchTarget.of(cluster), load, plan, Optional.empty()), plan);
@@ -201,12 +203,12 @@ public abstract class BenchCommand implements Callable<Integer> {
         return report.outcomes().acknowledged() == plan.messages() ? ExitCode.DONE : ExitCode.NO;
     }
 
-    private int measureBeside(BenchRun run, BackgroundLoadOption what, BackgroundLoad burden)
+    private int measureBeside(BenchRun run, BackgroundLoadOption what, BackgroundLoad background)
             throws Failure, InterruptedException {
-        try (burden) {
-            own.output.tell("preparing " + what.describe() + " ...");
-            burden.prepare();
-            var report = run.measureBeside(what, burden, own.output.typed());
+        try (background) {
+            own.output.report("preparing " + what.describe() + " ...");
+            background.prepare();
+            var report = run.measureBeside(what, background, own.output.typed());
             own.output.print(report, report::toText);
             return report.isAllAcknowledged() ? ExitCode.DONE : ExitCode.NO;
         }
@@ -228,10 +230,12 @@ public abstract class BenchCommand implements Callable<Integer> {
         if (own.client == Client.GRPC && (batch > 1 || window.isPresent() || delivered || nameServers.isPresent()))
             throw new Failure(
                     ExitCode.USAGE,
-                    "version 5 clients send one message at a time," + " and can only be measured on a cluster that this command starts",
+                    "version 5 clients send one message at a time,"
+                            + " and can only be measured on a cluster that this command starts",
                     "omit --batch, --window, --delivered and --namesrv");
         if (threads.isPresent() && own.client == Client.LEAN)
-            throw new Failure(ExitCode.USAGE, "the lean client takes --window, not --threads", "--window " + threads.get());
+            throw new Failure(
+                    ExitCode.USAGE, "the lean client takes --window, not --threads", "--window " + threads.get());
         long count = messages.orElse(isComparing() ? MESSAGES_COMPARED : MESSAGES);
         int inFlight = threads.or(() -> window).orElse(IN_FLIGHT);
         return Failure.checked(

@@ -50,14 +50,17 @@ final class BenchOptions {
             description = "single, async, sync or raft (default: ${DEFAULT-VALUE})")
     private String mode = "sync";
 
-    @Option(names = "--nodes", paramLabel = "N", description = "number of nodes (default: 1 in mode single, otherwise 3)")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "number of nodes (default: 1 in mode single, otherwise 3)")
     private Optional<Integer> nodes = Optional.empty();
 
     @Option(
             names = {"--broker-names", "--groups"},
             paramLabel = "N",
             description = "number of broker names, in mode raft (default: the same as trijet up)")
-    private Optional<Integer> groups = Optional.empty();
+    private Optional<Integer> shardCount = Optional.empty();
 
     @Option(
             names = "--flush",
@@ -74,14 +77,18 @@ final class BenchOptions {
     @Option(names = "--size", paramLabel = "BYTES", description = "size of a message body (default: ${DEFAULT-VALUE})")
     int size = 1_024;
 
-    @Option(names = "--queues", paramLabel = "N", description = "number of queues in the topic (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--queues",
+            paramLabel = "N",
+            description = "number of queues in the topic (default: ${DEFAULT-VALUE})")
     int queues = 8;
 
     @Option(
             names = "--client",
             paramLabel = "CLIENT",
             description = {
-                "official: the remoting client; grpc: the official version 5 client," + " with --peer rocketmq through its proxy (mode single);",
+                "official: the remoting client; grpc: the official version 5 client,"
+                        + " with --peer rocketmq through its proxy (mode single);",
                 "lean: a low-overhead built-in client, for sending only (default: official)"
             })
     Client client = Client.OFFICIAL;
@@ -123,14 +130,16 @@ final class BenchOptions {
 
     /// True if it is to be another than the mode's usual cluster.
     boolean isShaped() {
-        return nodes.isPresent() || groups.isPresent();
+        return nodes.isPresent() || shardCount.isPresent();
     }
 
     /// Checks what goes together before anything is started.
     void check() throws Failure {
         if (security.isAsked() && peer.isAsked())
             throw new Failure(
-                    ExitCode.USAGE, "--users and --tls apply only to a Trijet cluster that this command starts", "leave --peer away");
+                    ExitCode.USAGE,
+                    "--users and --tls apply only to a Trijet cluster that this command starts",
+                    "leave --peer away");
         if (peer.isAsked() && isShaped())
             throw new Failure(
                     ExitCode.USAGE,
@@ -138,26 +147,29 @@ final class BenchOptions {
                     "omit --nodes and --broker-names");
         if (peer.isAsked() && client == Client.GRPC && ClusterMode.parse(mode) != ClusterMode.SINGLE)
             throw new Failure(
-                    ExitCode.USAGE, "RocketMQ's proxy embeds a single broker, which corresponds to mode single", "--mode single");
+                    ExitCode.USAGE,
+                    "RocketMQ's proxy embeds a single broker, which corresponds to mode single",
+                    "--mode single");
     }
 
     BenchTarget start(ClusterSecurity protection) throws Failure, InterruptedException {
         var shape = Failure.checked(this::shape, HINT);
         if (peer.rocketMqFor("this").isPresent()) {
             var jars = PeerOption.jars(PeerProduct.ROCKETMQ, output);
-            output.tell("starting Apache RocketMQ, equivalent to mode " + shape.mode().word() + " ...");
+            output.report("starting Apache RocketMQ, equivalent to mode "
+                    + shape.mode().word() + " ...");
             return BenchTarget.of(
                     client == Client.GRPC
                             ? RocketMqCluster.startWithProxy(shape, below, jars)
                             : RocketMqCluster.start(shape, below, jars));
         }
-        output.tell("starting a cluster of " + shape.describe() + " ...");
+        output.report("starting a cluster of " + shape.describe() + " ...");
         return BenchTarget.start(shape, below, protection);
     }
 
     private ClusterShape shape() {
         var wanted = ClusterMode.parse(mode);
         return new ClusterShape(
-                wanted, nodes.orElse(wanted.defaultNodes()), groups.orElse(wanted.defaultGroups()), flush);
+                wanted, nodes.orElse(wanted.defaultNodes()), shardCount.orElse(wanted.defaultShards()), flush);
     }
 }

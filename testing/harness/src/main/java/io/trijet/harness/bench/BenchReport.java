@@ -160,7 +160,9 @@ public record BenchReport(
 
     /// For people.
     String toText() {
-        var text = target + "\n" + client + " client, " + inFlight + " in flight, batch " + batch + ", " + sizeBytes + " bytes, " + (topics == 1 ? "one topic" : topics + " topics") + ", after " + warmupMessages + " warm-up messages\n\n";
+        var text = target + "\n" + client + " client, " + inFlight + " in flight, batch " + batch + ", " + sizeBytes
+                + " bytes, " + (topics == 1 ? "one topic" : topics + " topics") + ", after " + warmupMessages
+                + " warm-up messages\n\n";
         text += String.format(
                 Locale.ROOT,
                 "%,.0f messages/s, %.1f MiB/s over %.1f s%n%n",
@@ -176,7 +178,7 @@ public record BenchReport(
     private TextTable latencyTable() {
         var table = new TextTable("LATENCY MS", "MEAN", "P50", "P90", "P99", "P99.9", "MAX");
         addRow(table, "send", latencyMillis);
-        delivered.ifPresent(told -> addRow(table, "then delivered", told.afterAcknowledgementMillis()));
+        delivered.ifPresent(reported -> addRow(table, "then delivered", reported.afterAcknowledgementMillis()));
         return table;
     }
 

@@ -17,7 +17,7 @@ record BenchRun(
         LoadPlan plan,
         long warmupMessages,
         Progress progress,
-        Optional<Deliveries> deliveries,
+        Optional<DeliveryTimes> deliveries,
         BenchReport.Machine machine) {
     /// `command` is what was typed, for the report.
     BenchReport measure(String command) throws Failure, InterruptedException {
@@ -34,13 +34,13 @@ record BenchRun(
         }
     }
 
-    /// Alone, and then with `burden` beside it.
-    BesideReport measureBeside(BackgroundLoadOption what, BackgroundLoad burden, String command)
+    /// Alone, and then with `background` beside it.
+    BesideReport measureBeside(BackgroundLoadOption what, BackgroundLoad background, String command)
             throws Failure, InterruptedException {
         var alone = measure(command);
         var terms = target.terms();
         try {
-            burden.begin();
+            background.begin();
         } catch (IOException e) {
             throw new Failure(
                     ExitCode.UNREACHABLE,
@@ -49,12 +49,13 @@ record BenchRun(
                     e);
         }
         var loaded = measure(command);
-        var told = burden.told();
+        var reported = background.reported();
         var termsAfter = target.terms();
         var switches = terms.isPresent() && termsAfter.isPresent()
                 ? OptionalLong.of(termsAfter.getAsLong() - terms.getAsLong())
                 : OptionalLong.empty();
-        return new BesideReport(what.describe(), told, alone, loaded, switches, BesideReport.Ratios.of(alone, loaded));
+        return new BesideReport(
+                what.describe(), reported, alone, loaded, switches, BesideReport.Ratios.of(alone, loaded));
     }
 
     private void run(String what, LoadPlan part, Tally tally) throws Failure, InterruptedException {

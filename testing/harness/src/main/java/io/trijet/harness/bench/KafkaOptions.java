@@ -21,15 +21,15 @@ final class KafkaOptions {
     static void check(ParseResult typed) throws Failure {
         for (var option : typed.matchedOptions()) {
             var name = option.longestName();
-            if (!ABOUT_THE_LOAD.contains(name) && !ABOUT_THE_COMMAND.contains(name)) throw refused(option);
+            if (!ABOUT_THE_LOAD.contains(name) && !ABOUT_THE_COMMAND.contains(name)) throw rejected(option);
         }
     }
 
-    private static Failure refused(OptionSpec option) {
+    private static Failure rejected(OptionSpec option) {
         return new Failure(
                 ExitCode.USAGE,
-                option.longestName()
-                        + " does not apply to Kafka: it has one mode," + " and its official producer is used by threads that send synchronously",
+                option.longestName() + " does not apply to Kafka: it has one mode,"
+                        + " and its official producer is used by threads that send synchronously",
                 "--peer kafka supports " + String.join(", ", ABOUT_THE_LOAD));
     }
 }

@@ -31,7 +31,10 @@ final class NewReplica implements BackgroundLoad {
     @Override
     public void prepare() throws Failure, InterruptedException {
         if (cluster.plan().nodes().size() < 3)
-            throw new Failure(ExitCode.USAGE, "the cluster needs at least three nodes to keep running without one", "--mode raft");
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "the cluster needs at least three nodes to keep running without one",
+                    "--mode raft");
         log.prepare();
     }
 
@@ -53,7 +56,7 @@ final class NewReplica implements BackgroundLoad {
     }
 
     @Override
-    public String told() {
+    public String reported() {
         boolean isOver = tookNanos > 0;
         double seconds = (isOver ? tookNanos : System.nanoTime() - beganNanos) / 1e9;
         return isOver

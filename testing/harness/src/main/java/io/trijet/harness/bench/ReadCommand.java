@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
         name = "consume",
         mixinStandardHelpOptions = true,
         description = {
-            "Stores messages in a temporary cluster, then has consumer" + " groups read all of them from the start, as fast as possible.",
+            "Stores messages in a temporary cluster, then has consumer"
+                    + " groups read all of them from the start, as fast as possible.",
             "Exit code 0 if every group received every message, otherwise 1."
         })
 public final class ReadCommand implements Callable<Integer> {
@@ -24,7 +25,7 @@ public final class ReadCommand implements Callable<Integer> {
     private static final int BATCH = 32;
     private static final int BATCH_BYTES = 1 << 20;
     private static final int SENDERS = 16;
-    private static final int MOST_GROUPS = 100;
+    private static final int MAX_GROUPS = 100;
 
     @Mixin
     private BenchOptions own = new BenchOptions();
@@ -44,7 +45,8 @@ public final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "warm-up messages that each group reads before the measurement (default: a quarter of --messages)")
+            description =
+                    "warm-up messages that each group reads before the measurement (default: a quarter of --messages)")
     private Optional<Long> warmup = Optional.empty();
 
     @Override
@@ -68,8 +70,8 @@ public final class ReadCommand implements Callable<Integer> {
     }
 
     private LoadPlan load(long unmeasured) {
-        if (groups < 1 || groups > MOST_GROUPS)
-            throw new IllegalArgumentException("--consumer-groups must be 1 to " + MOST_GROUPS + ", was " + groups);
+        if (groups < 1 || groups > MAX_GROUPS)
+            throw new IllegalArgumentException("--consumer-groups must be 1 to " + MAX_GROUPS + ", was " + groups);
         if (messages < 1) throw new IllegalArgumentException("--messages must be at least 1, was " + messages);
         if (unmeasured < 0) throw new IllegalArgumentException("--warmup must not be negative, was " + unmeasured);
         int batch = Math.clamp(BATCH_BYTES / Math.max(1, own.size), 1, BATCH);

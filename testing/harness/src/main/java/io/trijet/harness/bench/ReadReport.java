@@ -30,7 +30,8 @@ record ReadReport(
     String toText() {
         var text = String.format(
                 Locale.ROOT,
-                "%s%n%s read %,d messages of %d bytes from the start%n%n%,.0f messages/s," + " %.1f MiB/s over %.1f s, after %,d warm-up messages%n%n",
+                "%s%n%s read %,d messages of %d bytes from the start%n%n%,.0f messages/s,"
+                        + " %.1f MiB/s over %.1f s, after %,d warm-up messages%n%n",
                 target,
                 consumerGroups == 1 ? "one " + client : consumerGroups + " groups of one " + client + " each",
                 messages,

@@ -66,7 +66,7 @@ final class RunawayUser implements BackgroundLoad {
     }
 
     @Override
-    public String told() {
+    public String reported() {
         double seconds = (System.nanoTime() - beganNanos) / 1e9;
         long stored = tally.count(AckStatus.ACKNOWLEDGED);
         var text = String.format(

@@ -18,26 +18,27 @@ public final class SpeedPass {
     private SpeedPass() {}
 
     /// Load of one pass: `messages` of `bodyBytes`, `inFlight` sends at once, by our own client if `isLean`.
-    public record Wish(long messages, int bodyBytes, int inFlight, boolean isLean) {}
+    public record Options(long messages, int bodyBytes, int inFlight, boolean isLean) {}
 
     /// On nodes of our own or, where its jars are named, on Apache RocketMQ as it stands for that mode.
-    public static BenchReport run(ClusterShape shape, Path below, Optional<Path> rocketMq, Wish wish, Progress progress)
+    public static BenchReport run(
+            ClusterShape shape, Path below, Optional<Path> rocketMq, Options options, Progress progress)
             throws Failure, InterruptedException {
         try (var target = rocketMq.isPresent()
                 ? BenchTarget.of(RocketMqCluster.start(shape, below, rocketMq.get()))
                 : BenchTarget.start(shape, below, ClusterSecurity.NONE)) {
-            return run(target, wish, progress);
+            return run(target, options, progress);
         }
     }
 
     /// A quarter of the messages, but no more than are needed, are sent first and not measured.
-    private static BenchReport run(BenchTarget target, Wish wish, Progress progress)
+    private static BenchReport run(BenchTarget target, Options options, Progress progress)
             throws Failure, InterruptedException {
-        var plan = new LoadPlan(TOPIC, wish.messages(), wish.bodyBytes(), 1, wish.inFlight(), 0);
+        var plan = new LoadPlan(TOPIC, options.messages(), options.bodyBytes(), 1, options.inFlight(), 0);
         var admin = Connections.admin(target.nameServers());
         Topics.create(admin, plan, QUEUES, Progress.NONE);
-        try (var load = wish.isLean() ? new LeanLoad(admin) : OfficialLoad.start(target, false)) {
-            long warmUp = Math.min(MAXIMUM_WARM_UP, wish.messages() / 4);
+        try (var load = options.isLean() ? new LeanLoad(admin) : OfficialLoad.start(target, false)) {
+            long warmUp = Math.min(MAXIMUM_WARM_UP, options.messages() / 4);
             var machine = BenchReport.Machine.here();
             return new BenchRun(target, load, plan, warmUp, progress, Optional.empty(), machine).measure("");
         }

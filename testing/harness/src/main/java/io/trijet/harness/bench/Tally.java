@@ -20,14 +20,14 @@ final class Tally {
     private final Recorder micros = new Recorder(SIGNIFICANT_DIGITS);
     private final AtomicReference<String> firstError = new AtomicReference<>("");
 
-    private final Optional<Deliveries> deliveries;
+    private final Optional<DeliveryTimes> deliveries;
 
     Tally() {
         this(Optional.empty());
     }
 
     /// `deliveries` is notified of each acknowledgement.
-    Tally(Optional<Deliveries> deliveries) {
+    Tally(Optional<DeliveryTimes> deliveries) {
         this.deliveries = deliveries;
         for (var outcome : AckStatus.values()) counts.put(outcome, new LongAdder());
     }

@@ -15,9 +15,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bug",
         description = {
-            "Demonstrates one of five classic bugs of message brokers on temporary clusters:" + " first how it happens, then how it is avoided," + " both measured in the same way. Takes about a minute.",
+            "Demonstrates one of five classic bugs of message brokers on temporary clusters:"
+                    + " first how it happens, then how it is avoided,"
+                    + " both measured in the same way. Takes about a minute.",
             "",
-            "1 single point of failure; 2 acknowledged from the page cache;" + " 3 no failure detection; 4 manual failover; 5 two masters"
+            "1 single point of failure; 2 acknowledged from the page cache;"
+                    + " 3 no failure detection; 4 manual failover; 5 two masters"
         })
 public final class BugCommand implements Callable<Integer> {
     @Mixin
@@ -36,9 +39,9 @@ public final class BugCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         var bug = Failure.checked(() -> Bug.of(number), "for example ./trijet lab bug 1");
         var below = place.path();
-        if (!output.isJson()) output.tell(bug.lesson().question());
-        try (var _ = lab.hold(output::tell)) {
-            var result = new BugShow(bug, below, this::tell).run();
+        if (!output.isJson()) output.report(bug.lesson().question());
+        try (var _ = lab.hold(output::report)) {
+            var result = new BugShow(bug, below, this::report).run();
             if (output.isJson()) output.line(result);
             else output.print(result, result::toText);
         }
@@ -48,8 +51,8 @@ public final class BugCommand implements Callable<Integer> {
     /// Current step of the demonstration, for programs.
     private record Step(String type, String step, String text) {}
 
-    private void tell(String step, String text) {
+    private void report(String step, String text) {
         if (output.isJson()) output.line(new Step("step", step, text));
-        else output.tell(step + ": " + text);
+        else output.report(step + ": " + text);
     }
 }

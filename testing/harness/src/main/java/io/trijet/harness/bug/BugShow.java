@@ -67,8 +67,8 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
         return new SendingApplication.Pace(threads, pause, BODY_BYTES, OptionalInt.of(1_000));
     }
 
-    private static CrashPass.Wish crash() {
-        return new CrashPass.Wish(MESSAGES, pace(8, Duration.ofMillis(2)), HANDS_OFF);
+    private static CrashPass.Options crash() {
+        return new CrashPass.Options(MESSAGES, pace(8, Duration.ofMillis(2)), HANDS_OFF);
     }
 
     private Side killed(Trial trial, String name, boolean withItsDisk)
@@ -110,9 +110,7 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
             trial.play("hold 10");
             long outage = traffic.gapMillis(fault.atNanos(), System.nanoTime());
             long failed = traffic.failedCount() - failedBefore;
-            var remark = hung.isAlive()
-                    ? "it resumed after 10 s"
-                    : "the watchdog killed it, and it was restarted";
+            var remark = hung.isAlive() ? "it resumed after 10 s" : "the watchdog killed it, and it was restarted";
             trial.play("heal");
             traffic.stop();
             var sent = traffic.acknowledged();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bug;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.bug.BugResult.Side;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
@@ -26,9 +26,9 @@ record PowerCut(Trial trial, int messages) {
     private static final String TOPIC = "trijet-power-cut";
     private static final int QUEUES = 4;
     private static final Duration TAKES_WITHIN = Duration.ofSeconds(30);
-    private static final Duration FORCED_WITHIN = Duration.ofSeconds(3);
+    private static final Duration FSYNCED_WITHIN = Duration.ofSeconds(3);
     /// Well before the next fsync of `flush=async`.
-    private static final Duration AFTER_A_FORCE = Duration.ofMillis(200);
+    private static final Duration AFTER_A_FSYNC = Duration.ofMillis(200);
     private static final int ATTEMPTS = 5;
     private static final Duration POLL = Duration.ofMillis(2);
 
@@ -60,8 +60,8 @@ record PowerCut(Trial trial, int messages) {
         try (var traffic = trial.send(TOPIC, pace)) {
             if (!traffic.awaitAcknowledged(messages, TAKES_WITHIN))
                 throw new IOException("no send was acknowledged: " + traffic.firstError());
-            awaitForce(node);
-            Thread.sleep(AFTER_A_FORCE);
+            awaitFsync(node);
+            Thread.sleep(AFTER_A_FSYNC);
             traffic.stop();
             var log = log(node);
             long durable = log.persistedEnd();
@@ -72,15 +72,15 @@ record PowerCut(Trial trial, int messages) {
         }
     }
 
-    private void awaitForce(NodePlan node) throws IOException, InterruptedException {
+    private void awaitFsync(NodePlan node) throws IOException, InterruptedException {
         long before = log(node).persistedEnd();
-        Polling.until(FORCED_WITHIN, POLL, () -> log(node).persistedEnd() != before);
+        Polling.until(FSYNCED_WITHIN, POLL, () -> log(node).persistedEnd() != before);
     }
 
     /// What the node says of its log.
-    private GroupAccount log(NodePlan node) throws IOException, InterruptedException {
+    private ShardReport log(NodePlan node) throws IOException, InterruptedException {
         return trial.cluster().replication(node).stream()
-                .flatMap(account -> account.groups().stream())
+                .flatMap(account -> account.shards().stream())
                 .findFirst()
                 .orElseThrow(() -> new IOException(node.name() + " did not report the durable end of its log"));
     }
@@ -89,7 +89,7 @@ record PowerCut(Trial trial, int messages) {
     /// bytes of records that were.
     private static long discardFrom(NodePlan node, long position) throws IOException {
         long discarded = 0;
-        for (var segment : NodeLogFiles.segments(NodeLogFiles.groups(node).getFirst())) {
+        for (var segment : NodeLogFiles.segments(NodeLogFiles.shards(node).getFirst())) {
             long from = Math.max(0, position - Long.parseLong(String.valueOf(segment.getFileName())));
             long lost = NodeLogFiles.usedBytes(segment) - from;
             if (lost <= 0) continue;

@@ -21,7 +21,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "capacity",
         description = {
-            "Fills a temporary cluster (raft, three nodes) with topics, consumer groups and offsets," + " and measures status queries, topic creation, leader changes," + " restarts and a node replacement. Exit code 0 if there was no unplanned leader change."
+            "Fills a temporary cluster (raft, three nodes) with topics, consumer groups and offsets,"
+                    + " and measures status queries, topic creation, leader changes,"
+                    + " restarts and a node replacement. Exit code 0 if there was no unplanned leader change."
         })
 public final class CapacityCommand implements Callable<Integer> {
     @Mixin
@@ -33,7 +35,8 @@ public final class CapacityCommand implements Callable<Integer> {
     @Option(
             names = "--consumer-groups",
             paramLabel = "N",
-            description = "number of consumer groups, each with an offset in" + " every queue of one topic (default: ${DEFAULT-VALUE})")
+            description = "number of consumer groups, each with an offset in"
+                    + " every queue of one topic (default: ${DEFAULT-VALUE})")
     private int groups = 20_000;
 
     @Option(
@@ -49,10 +52,10 @@ public final class CapacityCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         var contents = Failure.checked(() -> new Contents(topics, groups, queues), "./trijet bench capacity --help");
         var shape = ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC);
-        output.tell("starting a cluster of " + shape.describe() + " ...");
+        output.report("starting a cluster of " + shape.describe() + " ...");
         try (var cluster = TemporaryCluster.start(shape, place.path(), "trijet-capacity-", contents.settings())) {
             var admin = Connections.admin(cluster.plan().namesrvAddresses());
-            var outcome = new CapacityRun(cluster, contents, admin, output::tell).measure();
+            var outcome = new CapacityRun(cluster, contents, admin, output::report).measure();
             var report = new CapacityReport(
                     output.typed(),
                     String.format(

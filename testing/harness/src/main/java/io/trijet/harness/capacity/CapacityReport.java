@@ -27,6 +27,7 @@ record CapacityReport(String command, String contents, String machine, List<Row>
     String toText() {
         var table = new TextTable("WHAT", "COST", "FOUND");
         for (var row : rows) table.row(row.what, row.value, row.found);
-        return command + "\n" + contents + "\n" + machine + "\n\n" + table + "\nunplanned leader changes: " + changes + "\n";
+        return command + "\n" + contents + "\n" + machine + "\n\n" + table + "\nunplanned leader changes: " + changes
+                + "\n";
     }
 }

@@ -36,17 +36,17 @@ final class CapacityRun {
     private final Leaders leaders;
     private final Contents contents;
     private final ClusterAdmin admin;
-    private final Consumer<String> told;
+    private final Consumer<String> reported;
     private final List<Row> rows = new ArrayList<>();
     private final ApiClient http = new ApiClient(false, PATIENCE, ApiAccess.of(Optional::empty));
 
-    /// `told` receives progress messages.
-    CapacityRun(TemporaryCluster cluster, Contents contents, ClusterAdmin admin, Consumer<String> told) {
+    /// `reported` receives progress messages.
+    CapacityRun(TemporaryCluster cluster, Contents contents, ClusterAdmin admin, Consumer<String> reported) {
         this.cluster = cluster;
         this.leaders = cluster.leaders();
         this.contents = contents;
         this.admin = admin;
-        this.told = told;
+        this.reported = reported;
     }
 
     /// Rows, and how many changes of leader there were before the first that was wanted.
@@ -72,7 +72,7 @@ final class CapacityRun {
     }
 
     private void rest() throws InterruptedException {
-        told.accept("resting ...");
+        reported.accept("resting ...");
         Thread.sleep(REST);
         var before = new TreeMap<String, Long>();
         for (var node : cluster.plan().nodes()) before.put(node.name(), cpuOf(node));
@@ -132,7 +132,7 @@ final class CapacityRun {
 
     /// While offsets are committed: a checkpoint of everything is due every few seconds then.
     private void longestWait(NodePlan node) throws Failure, InterruptedException {
-        told.accept("looking for pauses ...");
+        reported.accept("looking for pauses ...");
         var broker = admin.leaders().firstEntry();
         long longest = 0;
         long end = System.nanoTime() + 2 * REST.toNanos();
@@ -151,27 +151,27 @@ final class CapacityRun {
     }
 
     private void handOver() throws Failure, InterruptedException {
-        var group = cluster.plan().firstGroup();
-        var leader = leaders.of(group).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
+        var brokerName = cluster.plan().firstBrokerName();
+        var leader = leaders.of(brokerName).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
         var next = cluster.plan().nodes().stream()
                 .filter(node -> !node.equals(leader))
                 .findFirst()
                 .orElseThrow();
-        timed("transfer leadership", group, () -> {
+        timed("transfer leadership", brokerName, () -> {
             try {
-                cluster.http().transfer(leader, group, next.name(), PATIENCE);
-            } catch (IOException | NodeApiClient.Refused e) {
+                cluster.http().transfer(leader, brokerName, next.name(), PATIENCE);
+            } catch (IOException | NodeApiClient.Rejected e) {
                 throw new Failure(ExitCode.NO, "leadership transfer failed: " + e.getMessage(), "", e);
             }
-            awaitLeader(group, leader);
+            awaitLeader(brokerName, leader);
         });
     }
 
     private void restarts() throws Failure, InterruptedException {
-        var group = cluster.plan().firstGroup();
-        var leader = leaders.of(group).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
+        var brokerName = cluster.plan().firstBrokerName();
+        var leader = leaders.of(brokerName).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
         cluster.process(leader).kill();
-        timed("new leader after a kill", group, () -> awaitLeader(group, leader));
+        timed("new leader after a kill", brokerName, () -> awaitLeader(brokerName, leader));
         timed("restart until in sync", leader.name(), cluster::bringBack);
         cluster.loseDisk(leader);
         timed("rebuild an empty node until in sync", leader.name(), cluster::bringBack);
@@ -181,11 +181,11 @@ final class CapacityRun {
         return new Failure(ExitCode.TRY_AGAIN, "no leader", "check the nodes' logs");
     }
 
-    private void awaitLeader(String group, NodePlan former) throws Failure, InterruptedException {
+    private void awaitLeader(String brokerName, NodePlan former) throws Failure, InterruptedException {
         boolean isLed = Polling.until(
                 PATIENCE,
                 Duration.ofMillis(LOOK_MILLIS),
-                () -> leaders.of(group)
+                () -> leaders.of(brokerName)
                         .map(Leaders.Leader::node)
                         .filter(node -> !node.equals(former))
                         .isPresent());
@@ -193,7 +193,7 @@ final class CapacityRun {
     }
 
     private void add(Row row) {
-        told.accept(row.what() + ": " + row.value() + (row.found().isEmpty() ? "" : ", " + row.found()));
+        reported.accept(row.what() + ": " + row.value() + (row.found().isEmpty() ? "" : ", " + row.found()));
         rows.add(row);
     }
 

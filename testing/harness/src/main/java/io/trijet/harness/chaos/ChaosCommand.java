@@ -37,12 +37,19 @@ import picocli.CommandLine.Option;
         name = "chaos",
         header = "Inject faults into a cluster, and check its guarantees",
         description = {
-            "Starts a temporary cluster, runs official producers and consumers against it," + " injects and heals faults, reads all messages back from every replica, and checks for lost," + " duplicated and reordered messages, gaps, offsets that moved backwards, differing replicas," + " leaders per term, and time without service. Besides ordinary messages," + " the load has transactional orders, which must end as decided, and delayed reminders," + " which must arrive once and on time; a consumer selects both with an SQL92 filter.",
-            "Some scenarios need root or an external program; without it they are skipped" + " and reported as not run. A run whose fault had no effect is void." + " Progress goes to standard error, and the nodes' logs of each run to DIR/trijet-chaos-logs.",
+            "Starts a temporary cluster, runs official producers and consumers against it,"
+                    + " injects and heals faults, reads all messages back from every replica, and checks for lost,"
+                    + " duplicated and reordered messages, gaps, offsets that moved backwards, differing replicas,"
+                    + " leaders per term, and time without service. Besides ordinary messages,"
+                    + " the load has transactional orders, which must end as decided, and delayed reminders,"
+                    + " which must arrive once and on time; a consumer selects both with an SQL92 filter.",
+            "Some scenarios need root or an external program; without it they are skipped"
+                    + " and reported as not run. A run whose fault had no effect is void."
+                    + " Progress goes to standard error, and the nodes' logs of each run to DIR/trijet-chaos-logs.",
             "Exit code 0 if every executed run passed, otherwise 1."
         })
 public final class ChaosCommand implements Callable<Integer> {
-    private static final long MOST_MINUTES = 24 * 60;
+    private static final long MAX_MINUTES = 24 * 60;
 
     @Mixin
     private Output output = new Output();
@@ -53,7 +60,9 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--all", description = "run every scenario that applies to the mode")
     private boolean all;
 
-    @Option(names = "--random", description = "run random faults drawn from a seed, repeatedly, each run on a new cluster")
+    @Option(
+            names = "--random",
+            description = "run random faults drawn from a seed, repeatedly, each run on a new cluster")
     private boolean random;
 
     @Option(names = "--ci", description = "run a sample of all faults in one run of about 90 seconds")
@@ -67,7 +76,10 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "list the scenarios, what their faults do and require, and what is not covered and why")
     private boolean list;
 
-    @Option(names = "--seed", paramLabel = "S", description = "seed for --random (default: chosen at random and printed)")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "seed for --random (default: chosen at random and printed)")
     private Optional<Long> seed = Optional.empty();
 
     @Option(
@@ -96,7 +108,7 @@ public final class ChaosCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, IOException, InterruptedException {
-        requireOneWish();
+        requireOneMode();
         if (list) return list();
         var results = new ArrayList<ChaosResult>();
         try (var files = security.open(place.path())) {
@@ -111,14 +123,15 @@ public final class ChaosCommand implements Callable<Integer> {
         return isSound ? ExitCode.DONE : ExitCode.NO;
     }
 
-    private void requireOneWish() throws Failure {
-        long wishes = List.of(!names.isEmpty(), all, random, inTurn, ci, list).stream()
-                .filter(wish -> wish)
+    private void requireOneMode() throws Failure {
+        long givenCount = List.of(!names.isEmpty(), all, random, inTurn, ci, list).stream()
+                .filter(given -> given)
                 .count();
-        if (wishes != 1) throw usage("specify exactly one of --scenario, --all, --random, --in-turn, --ci and --list");
+        if (givenCount != 1)
+            throw usage("specify exactly one of --scenario, --all, --random, --in-turn, --ci and --list");
         if (mode == ClusterMode.SINGLE) throw usage("--mode must be raft, sync or async");
-        if (minutes < 1 || minutes > MOST_MINUTES)
-            throw usage("--minutes must be 1 to " + MOST_MINUTES + ", was " + minutes);
+        if (minutes < 1 || minutes > MAX_MINUTES)
+            throw usage("--minutes must be 1 to " + MAX_MINUTES + ", was " + minutes);
         if (seed.isPresent() && !random) throw usage("--seed belongs to --random");
     }
 
@@ -151,9 +164,9 @@ public final class ChaosCommand implements Callable<Integer> {
     }
 
     private ChaosResult run(Scenario scenario) throws IOException, InterruptedException {
-        output.tell(scenario.name() + " (" + mode.word() + ")");
+        output.report(scenario.name() + " (" + mode.word() + ")");
         var result = outcome(scenario);
-        output.tell("  " + result.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+        output.report("  " + result.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ')
                 + (result.why().isEmpty() ? "" : ": " + result.why()));
         if (output.isJson()) output.line(result);
         return result;
@@ -164,7 +177,7 @@ public final class ChaosCommand implements Callable<Integer> {
         if (!missing.isEmpty())
             return ChaosResult.without(scenario.name(), mode.word(), Verdict.NOT_RUN, "needs " + missing);
         try {
-            return new ChaosRun(scenario, mode, place.path(), settings, output::tell).run();
+            return new ChaosRun(scenario, mode, place.path(), settings, output::report).run();
         } catch (Failure | IOException e) {
             return ChaosResult.without(scenario.name(), mode.word(), Verdict.BROKEN, "not finished: " + e.getMessage());
         }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.chaos;
 
-import io.trijet.harness.chaos.judge.BrokenPromise;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.harness.chaos.judge.Findings;
 import io.trijet.harness.chaos.judge.OrderHistory;
+import io.trijet.harness.chaos.judge.ViolationKind;
 import io.trijet.harness.evidence.DeferredMessage;
 import io.trijet.harness.evidence.DeferredMessage.Fate;
 import io.trijet.harness.trial.RunLog;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 ///
 /// `why` describes the failure or the missing prerequisite, and is empty for `PASSED`. `allowed` describes what the
 /// mode does not guarantee. `duplicated` counts the duplicates that the client's own retries explain. `silentMillis` is
-/// the longest time without an acknowledgement from any shard, and `silentGroupMillis` the longest for a single shard.
+/// the longest time without an acknowledgement from any shard, and `silentShardMillis` the longest for a single shard.
 /// `waitedMillis` is the longest time from a message's acknowledgement to its delivery to a consumer group.
 public record ChaosResult(
         String scenario,
@@ -29,7 +30,7 @@ public record ChaosResult(
         double seconds,
         Sends sends,
         Deferred deferred,
-        List<Refusal> refusals,
+        List<Rejection> refusals,
         Map<String, Long> findings,
         Map<String, List<String>> examples,
         long duplicated,
@@ -37,7 +38,7 @@ public record ChaosResult(
         long redelivered,
         boolean replicasIdentical,
         long silentMillis,
-        long silentGroupMillis,
+        @JsonProperty("silentGroupMillis") long silentShardMillis,
         long waitedMillis,
         List<FaultSpan> faults,
         List<RunLog.Event> events,
@@ -74,7 +75,7 @@ public record ChaosResult(
     }
 
     /// Client's error for sends that are not acknowledged, with numbers left out, and the count of these sends.
-    public record Refusal(String what, long count) {}
+    public record Rejection(String what, long count) {}
 
     /// One fault: when, and for how long nothing was acknowledged from then until the next one, or the end.
     public record FaultSpan(String what, double from, double to, boolean bit, long silentMillis) {}
@@ -109,7 +110,7 @@ public record ChaosResult(
 
     static Map<String, Long> counts(Findings findings) {
         var counts = new TreeMap<String, Long>();
-        for (var check : BrokenPromise.values()) counts.put(word(check), findings.count(check));
+        for (var check : ViolationKind.values()) counts.put(word(check), findings.count(check));
         return counts;
     }
 
@@ -119,11 +120,11 @@ public record ChaosResult(
         return examples;
     }
 
-    long finding(BrokenPromise check) {
+    long finding(ViolationKind check) {
         return findings.getOrDefault(word(check), 0L);
     }
 
-    private static String word(BrokenPromise check) {
+    private static String word(ViolationKind check) {
         var words = check.name().split("_", -1);
         var text = new StringBuilder(words[0].toLowerCase(Locale.ROOT));
         for (int i = 1; i < words.length; i++)

@@ -15,11 +15,11 @@ import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.MessageBody;
 import io.trijet.harness.evidence.MessagePlace;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.evidence.ReadBack;
 import io.trijet.harness.evidence.SentMessage;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.fault.ClockJump;
 import io.trijet.harness.grpc.GrpcAccess;
 import io.trijet.harness.machine.Prerequisite;
@@ -157,7 +157,7 @@ final class ChaosRun {
                     cluster.leaders().contested(),
                     trial.newTopics().gone(),
                     cluster.termLeaders().wasLeaderAlone(),
-                    Proof.areIdentical(cluster.plan(), cluster.http()),
+                    VerificationResult.areIdentical(cluster.plan(), cluster.http()),
                     groups,
                     tagged.group(),
                     new OrderHistory(
@@ -220,8 +220,11 @@ final class ChaosRun {
                         && consumers.stream().noneMatch(one -> one.deliveries().isEmpty()));
         if (!hasBegun)
             throw new ClusterException(
-                    "before any fault was injected, within " + BEGINS_WITHIN.toSeconds() + " s: " + producers.told() + "; "
-                            + consumers.stream().map(ConsumingApplication::told).collect(Collectors.joining(", ")),
+                    "before any fault was injected, within " + BEGINS_WITHIN.toSeconds() + " s: " + producers.reported()
+                            + "; "
+                            + consumers.stream()
+                                    .map(ConsumingApplication::reported)
+                                    .collect(Collectors.joining(", ")),
                     "check the nodes' logs");
     }
 
@@ -235,9 +238,9 @@ final class ChaosRun {
         for (var node : cluster.plan().nodes()) {
             var account = cluster.replication(node);
             if (account.isEmpty()) return false;
-            for (var group : account.get().groups()) {
-                if (group.safeEnd() != group.end()) return false;
-                if (ends.merge(group.group(), group.end(), Math::max) != group.end()) return false;
+            for (var shard : account.get().shards()) {
+                if (shard.safeEnd() != shard.end()) return false;
+                if (ends.merge(shard.brokerName(), shard.end(), Math::max) != shard.end()) return false;
             }
         }
         return true;

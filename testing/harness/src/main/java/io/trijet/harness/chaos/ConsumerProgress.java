@@ -3,7 +3,7 @@ package io.trijet.harness.chaos;
 
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
-import io.trijet.harness.chaos.judge.Seen;
+import io.trijet.harness.chaos.judge.OffsetObservation;
 import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.rounds.RepeatedTask;
 import io.trijet.protocol.Fields;
@@ -26,7 +26,7 @@ final class ConsumerProgress implements AutoCloseable {
 
     private final ClusterAdmin admin;
     private final Asked asked;
-    private final List<Seen> seen = new ArrayList<>();
+    private final List<OffsetObservation> seen = new ArrayList<>();
     private final RepeatedTask looks = RepeatedTask.resting(REST, "progress", this::look);
 
     /// Queues and consumer groups that are asked about.
@@ -65,7 +65,7 @@ final class ConsumerProgress implements AutoCloseable {
             long committed = offset(
                     client, RequestCode.QUERY_CONSUMER_OFFSET, fields(queue).add("consumerGroup", group));
             long end = offset(client, RequestCode.GET_MAX_OFFSET, fields(queue));
-            if (committed >= 0 && end >= 0) note(new Seen(group, queue, committed, end));
+            if (committed >= 0 && end >= 0) note(new OffsetObservation(group, queue, committed, end));
         }
     }
 
@@ -84,12 +84,12 @@ final class ConsumerProgress implements AutoCloseable {
         return answer.code() == ResponseCode.SUCCESS && offset != null ? Long.parseLong(offset) : -1;
     }
 
-    private synchronized void note(Seen look) {
+    private synchronized void note(OffsetObservation look) {
         seen.add(look);
     }
 
     /// In the order of the looks.
-    synchronized List<Seen> seen() {
+    synchronized List<OffsetObservation> seen() {
         return List.copyOf(seen);
     }
 

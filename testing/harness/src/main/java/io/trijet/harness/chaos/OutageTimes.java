@@ -50,19 +50,19 @@ final class OutageTimes {
     }
 
     /// The longest of any one group: what an application has that must have this group.
-    static long longestOfAnyGroup(List<SentMessage> sent) {
-        var byGroup = sent.stream()
+    static long longestOfAnyShard(List<SentMessage> sent) {
+        var byShard = sent.stream()
                 .filter(SentMessage::isAcknowledged)
                 .collect(Collectors.groupingBy(
                         one -> one.place().orElseThrow().queue().broker()));
         long end = sent.stream().mapToLong(SentMessage::endedNanos).max().orElse(0);
-        return byGroup.values().stream()
-                .mapToLong(group -> {
-                    long from = group.stream()
+        return byShard.values().stream()
+                .mapToLong(shard -> {
+                    long from = shard.stream()
                             .mapToLong(SentMessage::endedNanos)
                             .min()
                             .orElse(end);
-                    return Gaps.longestMillis(group, from, end);
+                    return Gaps.longestMillis(shard, from, end);
                 })
                 .max()
                 .orElse(0);

@@ -2,7 +2,7 @@
 package io.trijet.harness.chaos;
 
 import io.trijet.harness.chaos.ChaosResult.Verdict;
-import io.trijet.harness.chaos.judge.BrokenPromise;
+import io.trijet.harness.chaos.judge.ViolationKind;
 import io.trijet.protocol.text.TextTable;
 import java.util.Collections;
 import java.util.List;
@@ -44,15 +44,15 @@ final class ResultTable {
             result.sends().unknown(),
             result.deferred().committed() + result.deferred().rolledBack(),
             result.deferred().reminders(),
-            result.finding(BrokenPromise.LOST) + result.finding(BrokenPromise.MISPLACED),
+            result.finding(ViolationKind.LOST) + result.finding(ViolationKind.MISPLACED),
             result.duplicated(),
-            result.finding(BrokenPromise.REORDERED) + result.finding(BrokenPromise.UNORDERED_STREAM),
-            result.finding(BrokenPromise.GAPS) + result.finding(BrokenPromise.HOLES),
-            result.finding(BrokenPromise.OFFSETS_WENT_BACK) + result.finding(BrokenPromise.ENDS_WENT_BACK),
+            result.finding(ViolationKind.REORDERED) + result.finding(ViolationKind.UNORDERED_STREAM),
+            result.finding(ViolationKind.GAPS) + result.finding(ViolationKind.HOLES),
+            result.finding(ViolationKind.OFFSETS_WENT_BACK) + result.finding(ViolationKind.ENDS_WENT_BACK),
             result.replicasIdentical() ? "yes" : "NO",
-            result.finding(BrokenPromise.CONTESTED_TERMS) == 0 ? "1" : "MORE",
+            result.finding(ViolationKind.CONTESTED_TERMS) == 0 ? "1" : "MORE",
             seconds(result.silentMillis()),
-            seconds(result.silentGroupMillis()),
+            seconds(result.silentShardMillis()),
             seconds(result.waitedMillis())
         };
     }

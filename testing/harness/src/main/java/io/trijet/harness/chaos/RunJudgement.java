@@ -2,7 +2,7 @@
 package io.trijet.harness.chaos;
 
 import io.trijet.harness.chaos.ChaosResult.FaultSpan;
-import io.trijet.harness.chaos.ChaosResult.Refusal;
+import io.trijet.harness.chaos.ChaosResult.Rejection;
 import io.trijet.harness.chaos.ChaosResult.Sends;
 import io.trijet.harness.chaos.ChaosResult.Verdict;
 import io.trijet.harness.chaos.judge.Findings;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /// Derives the result of a run from what was recorded.
 final class RunJudgement {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
-    private static final int MOST_REFUSALS = 20;
+    private static final int MAX_REJECTIONS = 20;
 
     private RunJudgement() {}
 
@@ -57,7 +57,7 @@ final class RunJudgement {
                 course.runLog().seconds(System.nanoTime()),
                 new Sends(count(sent, "acknowledged"), count(sent, "failed"), count(sent, "unknown")),
                 ChaosResult.Deferred.of(history.orders()),
-                refusals(sent),
+                rejections(sent),
                 ChaosResult.counts(findings),
                 ChaosResult.examples(findings),
                 Judge.explainedCopies(history),
@@ -65,7 +65,7 @@ final class RunJudgement {
                 history.given().size() - places.size(),
                 history.isIdentical(),
                 OutageTimes.longestMillis(sent),
-                OutageTimes.longestOfAnyGroup(sent),
+                OutageTimes.longestOfAnyShard(sent),
                 OutageTimes.longestOfConsumers(history),
                 course.faults(),
                 course.runLog().events(),
@@ -97,16 +97,16 @@ final class RunJudgement {
     }
 
     /// The most frequent first.
-    static List<Refusal> refusals(List<SentMessage> sent) {
+    static List<Rejection> rejections(List<SentMessage> sent) {
         var counts = new TreeMap<String, Long>();
         for (var one : sent) {
             if (one.isAcknowledged()) continue;
             counts.merge(outcome(one) + ": " + NUMBER.matcher(one.why()).replaceAll("#"), 1L, Long::sum);
         }
         return counts.entrySet().stream()
-                .map(entry -> new Refusal(entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparingLong(Refusal::count).reversed())
-                .limit(MOST_REFUSALS)
+                .map(entry -> new Rejection(entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparingLong(Rejection::count).reversed())
+                .limit(MAX_REJECTIONS)
                 .toList();
     }
 

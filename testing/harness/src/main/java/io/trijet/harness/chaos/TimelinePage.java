@@ -38,8 +38,9 @@ final class TimelinePage {
         body.append("</pre></details>\n");
         if (!result.refusals().isEmpty()) {
             body.append("<details><summary>Client errors for unacknowledged sends</summary>\n<pre>");
-            for (var refusal : result.refusals())
-                body.append(HtmlPage.escaped(String.format(Locale.ROOT, "%6d  %s%n", refusal.count(), refusal.what())));
+            for (var rejection : result.refusals())
+                body.append(
+                        HtmlPage.escaped(String.format(Locale.ROOT, "%6d  %s%n", rejection.count(), rejection.what())));
             body.append("</pre></details>\n");
         }
         result.examples()
@@ -70,7 +71,7 @@ final class TimelinePage {
     }
 
     private static void rate(StringBuilder svg, ChaosResult result, int top, double seconds) {
-        long most = result.course().stream()
+        long max = result.course().stream()
                 .mapToLong(ChaosResult.Course::acknowledged)
                 .max()
                 .orElse(1);
@@ -78,8 +79,8 @@ final class TimelinePage {
         var points = new StringBuilder();
         for (var point : result.course())
             points.append(HtmlPage.svgNumber(place(point.second(), seconds)) + ","
-                    + HtmlPage.svgNumber(bottom - (double) CHART * point.acknowledged() / Math.max(1, most)) + " ");
-        svg.append(HtmlPage.svgText(0, bottom - CHART / 2, "acknowledged per second, max " + most));
+                    + HtmlPage.svgNumber(bottom - (double) CHART * point.acknowledged() / Math.max(1, max)) + " ");
+        svg.append(HtmlPage.svgText(0, bottom - CHART / 2, "acknowledged per second, max " + max));
         svg.append("<path class=\"axis\" d=\"M" + LEFT + " " + bottom + "H" + WIDTH + "\"/>\n");
         svg.append("<polyline class=\"rate\" points=\"" + points.toString().strip() + "\"/>\n");
         for (int tick = 0; tick <= seconds; tick += 10)

@@ -125,7 +125,9 @@ public final class ClusterDirectory {
             return List.of();
         } catch (IOException e) {
             throw new ClusterException(
-                    directory + " cannot be prepared: " + e.getMessage(), "choose another directory with --data DIR", e);
+                    directory + " cannot be prepared: " + e.getMessage(),
+                    "choose another directory with --data DIR",
+                    e);
         }
     }
 
@@ -166,7 +168,8 @@ public final class ClusterDirectory {
         throw new ClusterException(
                 directory + " holds a cluster of " + found.shape().describe() + ", not "
                         + plan.shape().describe(),
-                "start it with its own settings (" + found.shape().options() + "), choose another --data DIR, or discard it with --fresh");
+                "start it with its own settings (" + found.shape().options()
+                        + "), choose another --data DIR, or discard it with --fresh");
     }
 
     private List<NodePlan> formatWiped(ClusterPlan plan, NodeCommand command)
@@ -207,7 +210,7 @@ public final class ClusterDirectory {
         boolean isResized = identity.initialNodes() != shape.nodes();
         var text = "cluster-id = " + identity.clusterId() + "\ncluster = " + identity.name() + "\nmode = "
                 + shape.mode().word() + "\nflush = " + shape.flush() + "\nnodes = " + shape.nodes() + "\ngroups = "
-                + shape.groups() + "\n" + (isResized ? "initial-nodes = " + identity.initialNodes() + "\n" : "");
+                + shape.shardCount() + "\n" + (isResized ? "initial-nodes = " + identity.initialNodes() + "\n" : "");
         replace(directory.resolve(IDENTITY), text);
     }
 
@@ -270,7 +273,7 @@ public final class ClusterDirectory {
             var keys = new Keys(identity.clusterId(), secretFile());
             boolean knowsAll = knowsAll(node, plan.nodes().indexOf(node) < identity.initialNodes());
             var members = (knowsAll ? plan : plan.first(identity.initialNodes())).members(node, ways);
-            replace(node.configFile(), NodeFile.text(plan, node, members, keys, settings));
+            replace(node.configFile(), NodeConfigFile.text(plan, node, members, keys, settings));
         }
     }
 

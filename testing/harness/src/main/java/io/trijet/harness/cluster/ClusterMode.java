@@ -16,12 +16,12 @@ public enum ClusterMode {
 
     private final int defaultNodes;
     private final int minimumNodes;
-    private final int defaultGroups;
+    private final int defaultShards;
 
-    ClusterMode(int defaultNodes, int minimumNodes, int defaultGroups) {
+    ClusterMode(int defaultNodes, int minimumNodes, int defaultShards) {
         this.defaultNodes = defaultNodes;
         this.minimumNodes = minimumNodes;
-        this.defaultGroups = defaultGroups;
+        this.defaultShards = defaultShards;
     }
 
     /// Reads the word, or RocketMQ's for it; the exception's message lists what there is.
@@ -46,8 +46,8 @@ public enum ClusterMode {
         return defaultNodes;
     }
 
-    public int defaultGroups() {
-        return Math.min(defaultGroups, ClusterShape.MAXIMUM_GROUPS);
+    public int defaultShards() {
+        return Math.min(defaultShards, ClusterShape.MAXIMUM_SHARDS);
     }
 
     /// True if the nodes choose their leader themselves: nobody needs to promote.
@@ -68,11 +68,11 @@ public enum ClusterMode {
     }
 
     /// Checks a group count, saying what would be right.
-    public int requireGroups(int count) {
-        int most = electsLeaders() ? ClusterShape.MAXIMUM_GROUPS : 1;
-        if (count < 1 || count > most) {
+    public int requireShards(int count) {
+        int max = electsLeaders() ? ClusterShape.MAXIMUM_SHARDS : 1;
+        if (count < 1 || count > max) {
             throw new IllegalArgumentException("mode " + word() + " has "
-                    + (most == 1 ? "one broker name" : "1 to " + most + " broker names") + ", not " + count);
+                    + (max == 1 ? "one broker name" : "1 to " + max + " broker names") + ", not " + count);
         }
         return count;
     }

@@ -60,26 +60,26 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
     }
 
     /// In the order of their numbers.
-    public List<String> groups() {
-        return shape.groupNames();
+    public List<String> brokerNames() {
+        return shape.brokerNames();
     }
 
     /// The group that holds what is the cluster's, and the only one of most modes.
-    public String firstGroup() {
-        return groups().getFirst();
+    public String firstBrokerName() {
+        return brokerNames().getFirst();
     }
 
     /// The shard's preferred leader: a new cluster's shards are assigned to its nodes round-robin, and leadership
     /// returns to those nodes. Empty in modes without elections.
-    public Optional<String> preferred(String group) {
-        int number = groups().indexOf(group);
+    public Optional<String> preferred(String brokerName) {
+        int number = brokerNames().indexOf(brokerName);
         boolean isPreferring = mode().electsLeaders() && number >= 0;
         return isPreferring ? Optional.of(nodes.get(number % nodes.size()).name()) : Optional.empty();
     }
 
     private static NodePlan node(int index, ClusterShape shape, Path directory, PortPlan ports) {
         var name = "n" + index;
-        var clients = ports.groups(index, shape.groups());
+        var clients = ports.shards(index, shape.shardCount());
         return new NodePlan(
                 name,
                 NodePlan.HOST,

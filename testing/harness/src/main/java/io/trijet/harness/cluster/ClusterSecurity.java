@@ -24,7 +24,7 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
     private static final Duration ISSUED_WITHIN = Duration.ofSeconds(60);
 
     /// Requested security: serve only users, speak TLS everywhere.
-    public record Wish(boolean users, boolean tls) {}
+    public record Options(boolean users, boolean tls) {}
 
     /// What is there.
     public static ClusterSecurity in(Path directory) {
@@ -36,13 +36,13 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
 
     /// Creates the requested files that do not exist in `directory` yet. Existing files count as requested: a
     /// cluster keeps its users.
-    public static ClusterSecurity in(Path directory, Wish wish, NodeCommand command)
+    public static ClusterSecurity in(Path directory, Options options, NodeCommand command)
             throws ClusterException, InterruptedException {
         var user = directory.resolve(USER);
         try {
-            if (wish.users() || wish.tls()) Files.createDirectories(directory);
-            if (wish.users() && !Files.exists(user)) writeUser(user);
-            if (wish.tls() && !isIssued(directory)) issue(directory, command);
+            if (options.users() || options.tls()) Files.createDirectories(directory);
+            if (options.users() && !Files.exists(user)) writeUser(user);
+            if (options.tls() && !isIssued(directory)) issue(directory, command);
         } catch (IOException e) {
             throw new ClusterException(
                     directory + " cannot be written: " + e.getMessage(), "choose another directory with --data DIR", e);
@@ -64,7 +64,8 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
                 "cert", "create", NODE, "--host", hosts, "--days", "" + DAYS, "--directory", directory.toString());
         var issued = ShortProcess.run(line, ISSUED_WITHIN);
         if (!issued.isDone())
-            throw new ClusterException("the certificate could not be issued: " + issued.said(), "start it without --tls");
+            throw new ClusterException(
+                    "the certificate could not be issued: " + issued.said(), "start it without --tls");
     }
 
     private static boolean isIssued(Path directory) {
@@ -121,7 +122,8 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
         try {
             if (issuer.isPresent()) ClientTls.trust(issuer.get());
         } catch (IOException e) {
-            throw new ClusterException(String.valueOf(e.getMessage()), "delete " + directory + " to generate new ones", e);
+            throw new ClusterException(
+                    String.valueOf(e.getMessage()), "delete " + directory + " to generate new ones", e);
         }
     }
 }

@@ -41,19 +41,19 @@ public final class LabPause {
         void close();
     }
 
-    /// `told` receives one line about what happens to the lab's nodes, if there are any.
-    public Held hold(Consumer<String> told) throws Failure, InterruptedException {
+    /// `reported` receives one line about what happens to the lab's nodes, if there are any.
+    public Held hold(Consumer<String> reported) throws Failure, InterruptedException {
         if (isBeside) return NOBODY;
         var api = lab.open();
         try {
             var answer = api.follow("/v1/stand-still", STOPS_WITHIN);
             var text = JSON.readTree(firstLine(answer)).path("text").asString("");
-            if (!text.isEmpty()) told.accept(text + " (--beside-lab keeps them running)");
+            if (!text.isEmpty()) reported.accept(text + " (--beside-lab keeps them running)");
             return () -> release(answer, api);
         } catch (Failure e) {
             api.close();
             if (e.code() != ExitCode.UNREACHABLE)
-                told.accept("the lab at " + lab.url() + " keeps running alongside this command: " + e.getMessage());
+                reported.accept("the lab at " + lab.url() + " keeps running alongside this command: " + e.getMessage());
             return NOBODY;
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.rounds.Polling;
 import java.time.Duration;
 import java.util.List;
@@ -20,29 +20,31 @@ public record Leaders(TemporaryCluster cluster) {
     public SortedMap<String, Leader> all() throws InterruptedException {
         var found = new TreeMap<String, Leader>();
         for (var node : cluster.plan().nodes())
-            for (var group : cluster.replication(node).map(NodeAccount::groups).orElse(List.of()))
-                if (group.leads())
+            for (var shard :
+                    cluster.replication(node).map(ReplicationReport::shards).orElse(List.of()))
+                if (shard.leads())
                     found.merge(
-                            group.group(),
-                            new Leader(node, group.term()),
+                            shard.brokerName(),
+                            new Leader(node, shard.term()),
                             (one, two) -> one.term() > two.term() ? one : two);
         return found;
     }
 
-    public Optional<Leader> of(String group) throws InterruptedException {
-        return Optional.ofNullable(all().get(group));
+    public Optional<Leader> of(String brokerName) throws InterruptedException {
+        return Optional.ofNullable(all().get(brokerName));
     }
 
     /// Waits for a leader in a later term than `after`. Empty if there is none within that time.
-    public Optional<Leader> await(String group, long after, Duration within) throws InterruptedException {
-        return Polling.ask(within, POLL, () -> of(group).filter(leader -> leader.term() > after), Optional::isPresent);
+    public Optional<Leader> await(String brokerName, long after, Duration within) throws InterruptedException {
+        return Polling.ask(
+                within, POLL, () -> of(brokerName).filter(leader -> leader.term() > after), Optional::isPresent);
     }
 
     /// The broker names that these nodes lead, with their terms.
     public SortedMap<String, Long> ledBy(List<NodePlan> nodes) throws InterruptedException {
         var led = new TreeMap<String, Long>();
-        all().forEach((group, leader) -> {
-            if (nodes.contains(leader.node())) led.put(group, leader.term());
+        all().forEach((brokerName, leader) -> {
+            if (nodes.contains(leader.node())) led.put(brokerName, leader.term());
         });
         return led;
     }

@@ -9,8 +9,8 @@ import io.trijet.api.answer.ChangeAnswers.Handover;
 import io.trijet.api.answer.ChangeAnswers.Promotion;
 import io.trijet.api.answer.LogAnswers.RangeChecksum;
 import io.trijet.api.answer.LogAnswers.UnservedRange;
-import io.trijet.api.answer.NodeAccount;
 import io.trijet.api.answer.NodeStatus;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.wire.OwnCredentials;
@@ -39,14 +39,14 @@ public final class NodeApiClient implements AutoCloseable {
     private final LivenessProbe probe = new LivenessProbe();
 
     /// A node answered with a status other than 2xx.
-    public static final class Refused extends Exception {
+    public static final class Rejected extends Exception {
         private static final long serialVersionUID = 1;
 
         private final int status;
         private final String detail;
         private final String hint;
 
-        Refused(int status, String detail, String hint) {
+        Rejected(int status, String detail, String hint) {
             super(status + ": " + detail);
             this.status = status;
             this.detail = detail;
@@ -75,7 +75,7 @@ public final class NodeApiClient implements AutoCloseable {
             return NodeStatus.of(get(node, "/v1/node", QUICK))
                     .filter(NodeStatus::letsClientsIn)
                     .isPresent();
-        } catch (IOException | Refused e) {
+        } catch (IOException | Rejected e) {
             return false;
         }
     }
@@ -86,88 +86,89 @@ public final class NodeApiClient implements AutoCloseable {
     }
 
     /// `POST /v1/transfer` to the shard's leader: transfers leadership to another node.
-    public Handover transfer(NodePlan leader, String group, String to, Duration deadline)
-            throws IOException, Refused, InterruptedException {
-        var answer = post(leader, "/v1/transfer", Map.of("group", group, "to", to), deadline);
+    public Handover transfer(NodePlan leader, String brokerName, String to, Duration deadline)
+            throws IOException, Rejected, InterruptedException {
+        var answer = post(leader, "/v1/transfer", Map.of("group", brokerName, "to", to), deadline);
         return AnswerJson.read(answer, Handover.class);
     }
 
     /// `GET /v1/replication`: how each group stands, as this node knows it.
-    public NodeAccount replication(NodePlan node) throws IOException, Refused, InterruptedException {
+    public ReplicationReport replication(NodePlan node) throws IOException, Rejected, InterruptedException {
         return replication(node, QUICK);
     }
 
-    private NodeAccount replication(NodePlan node, Duration deadline)
-            throws IOException, Refused, InterruptedException {
-        return NodeAccount.of(get(node, "/v1/replication", deadline));
+    private ReplicationReport replication(NodePlan node, Duration deadline)
+            throws IOException, Rejected, InterruptedException {
+        return ReplicationReport.of(get(node, "/v1/replication", deadline));
     }
 
     /// The same for several nodes, queried concurrently. Nodes that time out or return an error are omitted.
-    public Map<NodePlan, NodeAccount> replication(Collection<NodePlan> nodes, Duration deadline)
+    public Map<NodePlan, ReplicationReport> replication(Collection<NodePlan> nodes, Duration deadline)
             throws InterruptedException {
-        var told = new ConcurrentHashMap<NodePlan, NodeAccount>();
-        var questions = new ArrayList<Callable<Boolean>>();
-        for (var node : nodes) questions.add(() -> told.put(node, replication(node, deadline)) == null);
+        var reported = new ConcurrentHashMap<NodePlan, ReplicationReport>();
+        var queries = new ArrayList<Callable<Boolean>>();
+        for (var node : nodes) queries.add(() -> reported.put(node, replication(node, deadline)) == null);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.invokeAll(questions);
+            threads.invokeAll(queries);
         }
-        return told;
+        return reported;
     }
 
     /// `GET /v1/access`: rejected unless this user is authorized for that action on the cluster. A node that cannot
     /// decide yet counts as not responding.
     public void requireAccess(NodePlan node, Credentials user, Action action)
-            throws IOException, Refused, InterruptedException {
+            throws IOException, Rejected, InterruptedException {
         var path = "/v1/access?action=" + action.name().toLowerCase(Locale.ROOT);
         var request = HttpRequest.newBuilder(uri(node, path)).header("Authorization", user.basic());
         try {
             read(client.ask(request.build(), QUICK));
-        } catch (Refused e) {
+        } catch (Rejected e) {
             if (e.status() == 503) throw new IOException(e.detail(), e);
             throw e;
         }
     }
 
     /// `GET /v1/log/checksum`: a checksum over the log's bytes in `[from, to)`.
-    public String checksum(NodePlan node, String group, long from, long to) throws IOException, InterruptedException {
-        var path = "/v1/log/checksum?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8) + "&from=" + from
+    public String checksum(NodePlan node, String brokerName, long from, long to)
+            throws IOException, InterruptedException {
+        var path = "/v1/log/checksum?group=" + URLEncoder.encode(brokerName, StandardCharsets.UTF_8) + "&from=" + from
                 + "&to=" + to;
         try {
             return AnswerJson.read(get(node, path, CHECKSUM_WITHIN), RangeChecksum.class)
                     .checksum();
-        } catch (Refused e) {
+        } catch (Rejected e) {
             throw new IOException(node.name() + " did not return a checksum of its log: " + e.detail(), e);
         }
     }
 
     /// `GET /v1/log/unserved`: messages from `from` on that a node without a leader has and does not serve.
-    public UnservedRange unserved(NodePlan node, String group, long from, Duration deadline)
-            throws IOException, Refused, InterruptedException {
-        var path = "/v1/log/unserved?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8) + "&from=" + from;
+    public UnservedRange unserved(NodePlan node, String brokerName, long from, Duration deadline)
+            throws IOException, Rejected, InterruptedException {
+        var path = "/v1/log/unserved?group=" + URLEncoder.encode(brokerName, StandardCharsets.UTF_8) + "&from=" + from;
         return AnswerJson.read(get(node, path, deadline), UnservedRange.class);
     }
 
     /// `POST /v1/promote`: makes the node the group's leader.
-    public Promotion promote(NodePlan node, String group, boolean acceptDataLoss, Duration deadline)
-            throws IOException, Refused, InterruptedException {
-        var answer = post(node, "/v1/promote", Map.of("group", group, "acceptDataLoss", acceptDataLoss), deadline);
+    public Promotion promote(NodePlan node, String brokerName, boolean acceptDataLoss, Duration deadline)
+            throws IOException, Rejected, InterruptedException {
+        var answer = post(node, "/v1/promote", Map.of("group", brokerName, "acceptDataLoss", acceptDataLoss), deadline);
         return AnswerJson.read(answer, Promotion.class);
     }
 
     public JsonNode get(NodePlan node, String path, Duration deadline)
-            throws IOException, Refused, InterruptedException {
+            throws IOException, Rejected, InterruptedException {
         return read(client.get(uri(node, path), deadline));
     }
 
     public JsonNode post(NodePlan node, String path, Object body, Duration deadline)
-            throws IOException, Refused, InterruptedException {
+            throws IOException, Rejected, InterruptedException {
         return read(client.post(uri(node, path), AnswerJson.text(body), deadline));
     }
 
-    private static JsonNode read(ApiAnswer answer) throws IOException, Refused {
+    private static JsonNode read(ApiAnswer answer) throws IOException, Rejected {
         if (answer.isOk()) return answer.json();
-        var why = answer.refusal();
-        throw new Refused(answer.status(), why.detail(), why.hint());
+        var why = answer.rejection();
+        throw new Rejected(answer.status(), why.detail(), why.hint());
     }
 
     private static URI uri(NodePlan node, String path) {

@@ -18,7 +18,7 @@ public final class NodeLogFiles {
     private NodeLogFiles() {}
 
     /// The directories of a node's groups, in their order.
-    public static List<Path> groups(NodePlan node) throws IOException {
+    public static List<Path> shards(NodePlan node) throws IOException {
         try (var files = Files.list(node.data())) {
             return files.filter(file -> file.getFileName().toString().startsWith("group-"))
                     .sorted()
@@ -31,8 +31,8 @@ public final class NodeLogFiles {
     }
 
     /// Those in which something is written, oldest first.
-    public static List<Path> segments(Path group) throws IOException {
-        try (var files = Files.list(group.resolve("log"))) {
+    public static List<Path> segments(Path shard) throws IOException {
+        try (var files = Files.list(shard.resolve("log"))) {
             var segments = files.filter(NodeLogFiles::isSegment).sorted().toList();
             var used = new ArrayList<Path>();
             for (var segment : segments) if (usedBytes(segment) > 0) used.add(segment);

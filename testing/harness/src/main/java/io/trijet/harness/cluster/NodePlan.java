@@ -10,13 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// One node of a plan: its name, address, ports and paths. `groups` are the client ports of its shards; the first is
+/// One node of a plan: its name, address, ports and paths. `shards` are the client ports of its shards; the first is
 /// `broker`.
 public record NodePlan(
         String name,
         String host,
         int broker,
-        List<Integer> groups,
+        List<Integer> shards,
         int member,
         int namesrv,
         int grpc,
@@ -25,14 +25,14 @@ public record NodePlan(
         Path configFile,
         Path logFile) {
     public NodePlan {
-        groups = List.copyOf(groups);
+        shards = List.copyOf(shards);
     }
 
     /// Where all nodes of a cluster on this machine are.
     public static final String HOST = "127.0.0.1";
 
     NodePlan on(String other) {
-        return new NodePlan(name, other, broker, groups, member, namesrv, grpc, http, data, configFile, logFile);
+        return new NodePlan(name, other, broker, shards, member, namesrv, grpc, http, data, configFile, logFile);
     }
 
     public String brokerAddress() {
@@ -71,7 +71,7 @@ public record NodePlan(
     /// Port to what it is for, in the order people look for them.
     public Map<Integer, String> ports() {
         var ports = new LinkedHashMap<Integer, String>();
-        for (int port : groups) ports.put(port, "broker of " + name);
+        for (int port : shards) ports.put(port, "broker of " + name);
         ports.put(member, "member stream of " + name);
         ports.put(namesrv, "name server of " + name);
         ports.put(grpc, "gRPC of " + name);

@@ -22,7 +22,7 @@ public final class NodeProcess {
     private final NodePlan plan;
     private final Process process;
     private volatile boolean isPaused;
-    private volatile boolean wasTold;
+    private volatile boolean wasReported;
     private volatile boolean wasPutDown;
 
     /// State of the child process. `CRASHED`: it ended and nobody here asked it to.
@@ -73,7 +73,7 @@ public final class NodeProcess {
 
     public State state() {
         if (process.isAlive()) return isPaused ? State.PAUSED : State.RUNNING;
-        return wasTold ? State.STOPPED : State.CRASHED;
+        return wasReported ? State.STOPPED : State.CRASHED;
     }
 
     /// True if it hung and its watchdog killed it.
@@ -117,7 +117,7 @@ public final class NodeProcess {
 
     /// SIGKILL: the crash.
     public void kill() throws InterruptedException {
-        wasTold = true;
+        wasReported = true;
         process.destroyForcibly();
         awaitEnd(SIGNAL_WITHIN);
     }
@@ -161,7 +161,7 @@ public final class NodeProcess {
 
     /// Asks the node to leave, without waiting.
     public void askToStop() throws ClusterException, InterruptedException {
-        wasTold = true;
+        wasReported = true;
         if (isPaused && process.isAlive()) resume();
         process.destroy();
     }

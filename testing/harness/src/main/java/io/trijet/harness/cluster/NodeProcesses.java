@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.StartWait.Patience;
 import io.trijet.watchdog.Watchdog;
 import java.io.IOException;
@@ -72,13 +72,13 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
     }
 
     /// What the node says of its groups; empty if it does not answer.
-    public Optional<NodeAccount> replication(NodePlan node) throws InterruptedException {
+    public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
         if (find(node)
                 .filter(process -> process.state() == NodeProcess.State.RUNNING)
                 .isEmpty()) return Optional.empty();
         try {
             return Optional.of(http.replication(node));
-        } catch (IOException | NodeApiClient.Refused e) {
+        } catch (IOException | NodeApiClient.Rejected e) {
             return Optional.empty();
         }
     }

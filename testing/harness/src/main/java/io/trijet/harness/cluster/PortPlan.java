@@ -12,7 +12,7 @@ public record PortPlan(
     private static final int GRPC_IN_BLOCK = PortBlock.SIZE - 10;
 
     private static final int NODE_STEP = 10;
-    private static final int GROUP_STEP = 100;
+    private static final int SHARD_STEP = 100;
 
     /// RocketMQ's customary ports, and 8070 for the lab.
     public static PortPlan standard() {
@@ -45,10 +45,11 @@ public record PortPlan(
     }
 
     /// Where clients reach the groups of one node, in the order of their numbers, however many nodes there are.
-    public List<Integer> groups(int node, int groups) {
-        return IntStream.range(0, groups)
-                .map(group ->
-                        isDense ? dense(node * groups + group) : firstBroker + node * NODE_STEP + group * GROUP_STEP)
+    public List<Integer> shards(int node, int shardCount) {
+        return IntStream.range(0, shardCount)
+                .map(shard -> isDense
+                        ? dense(node * shardCount + shard)
+                        : firstBroker + node * NODE_STEP + shard * SHARD_STEP)
                 .boxed()
                 .toList();
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.tools.cluster.RollingRestart;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +20,7 @@ public record RestartableNodes(TemporaryCluster cluster) implements RollingResta
     }
 
     @Override
-    public Optional<NodeAccount> replication(String node) throws InterruptedException {
+    public Optional<ReplicationReport> replication(String node) throws InterruptedException {
         return cluster.replication(plan(node));
     }
 
@@ -29,7 +29,7 @@ public record RestartableNodes(TemporaryCluster cluster) implements RollingResta
         try {
             var body = Map.of("lingerMillis", linger.toMillis());
             cluster.http().post(plan(node), "/v1/drain", body, linger.plus(DRAINS_WITHIN));
-        } catch (IOException | NodeApiClient.Refused e) {
+        } catch (IOException | NodeApiClient.Rejected e) {
             throw new ClusterException(
                     node + " could not be drained: " + e.getMessage(), "the nodes' logs are in " + cluster.path(), e);
         }

@@ -13,8 +13,8 @@ public final class SecurityOptions {
     @Option(names = "--tls", description = "require TLS for clients and members, with a generated certificate")
     private boolean tls;
 
-    public ClusterSecurity.Wish wish() {
-        return new ClusterSecurity.Wish(users, tls);
+    public ClusterSecurity.Options options() {
+        return new ClusterSecurity.Options(users, tls);
     }
 
     public boolean isAsked() {
@@ -34,7 +34,7 @@ public final class SecurityOptions {
         var place = TemporaryCluster.place(below, "trijet-security-");
         var cleanUp = CleanUp.of("remove-security", () -> remove(place));
         try {
-            var security = ClusterSecurity.in(place, wish(), NodeCommand.ofThisProcess());
+            var security = ClusterSecurity.in(place, options(), NodeCommand.ofThisProcess());
             security.use();
             return new Temporary(security, cleanUp);
         } catch (ClusterException | InterruptedException | RuntimeException e) {

@@ -17,8 +17,8 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
     private final PrintStream err;
     private final boolean isTerminal;
     private final long beganNanos = System.nanoTime();
-    private long toldNanos = beganNanos;
-    private String told = "";
+    private long reportedNanos = beganNanos;
+    private String reported = "";
 
     StartLine(PrintStream err, boolean isTerminal) {
         this.err = err;
@@ -36,10 +36,10 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
         var seconds = Duration.ofNanos(now - beganNanos).toSeconds();
         if (isTerminal) {
             err.printf(RENEWED, cut("trijet: " + seconds + " s; " + words));
-        } else if (!words.equals(told) && now - toldNanos >= BETWEEN_LINES.toNanos()) {
+        } else if (!words.equals(reported) && now - reportedNanos >= BETWEEN_LINES.toNanos()) {
             err.println("trijet: " + seconds + " s; " + words);
-            told = words;
-            toldNanos = now;
+            reported = words;
+            reportedNanos = now;
         }
         err.flush();
     }

@@ -2,8 +2,8 @@
 package io.trijet.harness.cluster;
 
 import io.trijet.api.answer.AnswerJson;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
 import io.trijet.api.answer.NodeHealth.ReadyStatus;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.StartProgress.Sign;
 import io.trijet.harness.rounds.Polling.Call;
 import java.io.IOException;
@@ -25,28 +25,28 @@ public final class StartWait {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(1_500);
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final String REFUSES = "clients are refused: ";
+    private static final String REJECTS = "clients are refused: ";
 
     private final Function<NodePlan, NodeProcess> processes;
     private final Predicate<NodeProcess> isReplaced;
     private final NodeApiClient http;
     private final Patience patience;
 
-    /// How long to wait without progress; without `standstill`, only a node's exit ends the wait. `told` receives
+    /// How long to wait without progress; without `standstill`, only a node's exit ends the wait. `reported` receives
     /// once a second what is being waited for.
     public record Patience(Optional<Duration> standstill, Consumer<String> told) {
         /// Of commands and tests that nobody watches.
         public static Patience usual() {
-            return telling(_ -> {});
+            return reporting(_ -> {});
         }
 
-        public static Patience telling(Consumer<String> told) {
-            return new Patience(Optional.of(STANDSTILL), told);
+        public static Patience reporting(Consumer<String> reported) {
+            return new Patience(Optional.of(STANDSTILL), reported);
         }
 
         /// Of a person who can end it.
-        public static Patience endless(Consumer<String> told) {
-            return new Patience(Optional.empty(), told);
+        public static Patience endless(Consumer<String> reported) {
+            return new Patience(Optional.empty(), reported);
         }
     }
 
@@ -108,7 +108,7 @@ public final class StartWait {
     /// Under load logs grow without end, whatever becomes of a start.
     private boolean isOver(Duration standstill, Duration waited) {
         return patience.standstill()
-                .filter(most -> standstill.compareTo(most) > 0 || waited.compareTo(LONGEST) > 0)
+                .filter(max -> standstill.compareTo(max) > 0 || waited.compareTo(LONGEST) > 0)
                 .isPresent();
     }
 
@@ -120,7 +120,8 @@ public final class StartWait {
 
     private Sign sign(NodePlan node) throws InterruptedException {
         var process = processes.apply(node);
-        if (!process.isAlive()) return new Sign(process.pid(), "exited and is being restarted", OptionalLong.empty(), 0);
+        if (!process.isAlive())
+            return new Sign(process.pid(), "exited and is being restarted", OptionalLong.empty(), 0);
         return new Sign(process.pid(), waitsFor(node), logEnds(node), process.cpuNanos());
     }
 
@@ -131,9 +132,9 @@ public final class StartWait {
             return "";
         } catch (IOException e) {
             return "starts";
-        } catch (NodeApiClient.Refused e) {
+        } catch (NodeApiClient.Rejected e) {
             var reason = reason(e.detail());
-            return (reason.startsWith(REFUSES) ? reason.substring(REFUSES.length()) : reason).split(":", 2)[0];
+            return (reason.startsWith(REJECTS) ? reason.substring(REJECTS.length()) : reason).split(":", 2)[0];
         }
     }
 
@@ -148,15 +149,15 @@ public final class StartWait {
 
     private OptionalLong logEnds(NodePlan node) throws InterruptedException {
         try {
-            return OptionalLong.of(http.replication(node).groups().stream()
+            return OptionalLong.of(http.replication(node).shards().stream()
                     .mapToLong(StartWait::ends)
                     .sum());
-        } catch (IOException | NodeApiClient.Refused e) {
+        } catch (IOException | NodeApiClient.Rejected e) {
             return OptionalLong.empty();
         }
     }
 
-    private static long ends(GroupAccount group) {
-        return group.end() + group.persistedEnd() + group.safeEnd();
+    private static long ends(ShardReport shard) {
+        return shard.end() + shard.persistedEnd() + shard.safeEnd();
     }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.api.answer.NodeAccount.Change;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.Change;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ public record SwitchTimes(Map<Step, Long> millis) {
     }
 
     /// One node's own account of one group.
-    public record Account(String node, GroupAccount group) {}
+    public record Account(String node, ShardReport shard) {}
 
     /// Change of leader to be timed: away from `from`, to the leader of `term`, not before `sinceMillis`.
     public record Switch(String from, long term, long sinceMillis) {}
@@ -42,11 +42,11 @@ public record SwitchTimes(Map<Step, Long> millis) {
     /// Merges in the nodes' current reports. Nodes drop old changes, so an earlier reading may have more.
     public SwitchTimes and(Switch wanted, List<Account> accounts) {
         var times = new TreeMap<>(millis);
-        for (var account : accounts) for (var change : account.group().changes()) note(times, wanted, change);
+        for (var account : accounts) for (var change : account.shard().changes()) note(times, wanted, change);
         for (var account : accounts) {
             // The node that failed follows when it is back, which is no part of the outage.
             boolean isFailed = account.node().equals(wanted.from());
-            if (!isFailed) noteRoute(times, wanted, account.group().changes());
+            if (!isFailed) noteRoute(times, wanted, account.shard().changes());
         }
         return new SwitchTimes(times);
     }

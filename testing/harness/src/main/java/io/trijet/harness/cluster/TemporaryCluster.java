@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.StartWait.Patience;
 import io.trijet.tools.cluster.SettledRule;
 import java.io.IOException;
@@ -27,11 +27,11 @@ public final class TemporaryCluster implements AutoCloseable {
     private Optional<Path> keptLogs = Optional.empty();
     private boolean isRemoved;
 
-    private TemporaryCluster(PortBlock ports, Wish wish, NodeCommand command) {
+    private TemporaryCluster(PortBlock ports, Options options, NodeCommand command) {
         this.ports = ports;
-        this.hosts = wish.hosts();
-        this.plan = plan(wish.shape(), wish.directory());
-        this.directory = new ClusterDirectory(wish.directory(), wish.ways(), wish.settings());
+        this.hosts = options.hosts();
+        this.plan = plan(options.shape(), options.directory());
+        this.directory = new ClusterDirectory(options.directory(), options.ways(), options.settings());
         // The watchdog is not notified of pauses.
         this.processes = new NodeProcesses(command, NodeProcess::isAlive);
         this.cleanUp = CleanUp.of("remove-cluster", this::remove);
@@ -43,15 +43,15 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Requested cluster: its shape, its directory, how members reach each other, the configuration keys that are other
     /// than usual, and the nodes' addresses if they are not on loopback. The directory may hold a stopped cluster.
-    public record Wish(
+    public record Options(
             ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings, List<String> hosts) {
-        public Wish {
+        public Options {
             settings = Map.copyOf(settings);
             hosts = List.copyOf(hosts);
         }
 
         /// On loopback.
-        public Wish(ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings) {
+        public Options(ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings) {
             this(shape, directory, ways, settings, List.of());
         }
     }
@@ -59,13 +59,14 @@ public final class TemporaryCluster implements AutoCloseable {
     /// The usual nodes, which reach each other directly, with these keys of their configuration.
     public static TemporaryCluster start(ClusterShape shape, Path below, String prefix, Map<String, String> settings)
             throws ClusterException, InterruptedException {
-        var wish = new Wish(shape, place(below, prefix), PeerAddresses.direct(), settings);
-        return start(wish, NodeCommand.ofThisProcess());
+        var options = new Options(shape, place(below, prefix), PeerAddresses.direct(), settings);
+        return start(options, NodeCommand.ofThisProcess());
     }
 
     /// Forms it, starts all nodes, and waits until each group has a leader and everyone is in sync.
-    public static TemporaryCluster start(Wish wish, NodeCommand command) throws ClusterException, InterruptedException {
-        var cluster = formatted(wish, command);
+    public static TemporaryCluster start(Options options, NodeCommand command)
+            throws ClusterException, InterruptedException {
+        var cluster = formatted(options, command);
         try {
             cluster.bringBack();
             return cluster;
@@ -76,9 +77,9 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /// Forms it, and starts nothing.
-    public static TemporaryCluster formatted(Wish wish, NodeCommand command)
+    public static TemporaryCluster formatted(Options options, NodeCommand command)
             throws ClusterException, InterruptedException {
-        var cluster = new TemporaryCluster(PortBlock.claim(), wish, command);
+        var cluster = new TemporaryCluster(PortBlock.claim(), options, command);
         try {
             cluster.form();
             return cluster;
@@ -98,7 +99,8 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             Files.createDirectories(place);
         } catch (IOException e) {
-            throw new ClusterException(place + " cannot be created: " + e.getMessage(), "choose another directory with --data", e);
+            throw new ClusterException(
+                    place + " cannot be created: " + e.getMessage(), "choose another directory with --data", e);
         }
     }
 
@@ -164,8 +166,8 @@ public final class TemporaryCluster implements AutoCloseable {
                 process(node).resume();
         }
         try (var line = StartLine.onError()) {
-            starts(Patience.telling(line)).untilServing(plan.nodes());
-            awaitSettled(Patience.telling(line));
+            starts(Patience.reporting(line)).untilServing(plan.nodes());
+            awaitSettled(Patience.reporting(line));
         }
     }
 
@@ -176,7 +178,7 @@ public final class TemporaryCluster implements AutoCloseable {
     /// Gives so many more nodes their names, ports and places. Configuring and starting them is up to the caller.
     public synchronized List<NodePlan> extend(int count) {
         var shape = plan.shape();
-        plan = plan(new ClusterShape(shape.mode(), shape.nodes() + count, shape.groups(), shape.flush()), path());
+        plan = plan(new ClusterShape(shape.mode(), shape.nodes() + count, shape.shardCount(), shape.flush()), path());
         return plan.nodes().subList(shape.nodes(), shape.nodes() + count);
     }
 
@@ -207,9 +209,9 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /// What the node says of its groups; empty if it does not answer.
-    public Optional<NodeAccount> replication(NodePlan node) throws InterruptedException {
+    public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
         var account = processes.replication(node);
-        for (var group : account.map(NodeAccount::groups).orElse(List.of())) termLeaders.note(node.name(), group);
+        for (var shard : account.map(ReplicationReport::shards).orElse(List.of())) termLeaders.note(node.name(), shard);
         return account;
     }
 
@@ -236,8 +238,8 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /// Empty unless all answer.
-    private List<NodeAccount> accounts() throws InterruptedException {
-        var accounts = new ArrayList<NodeAccount>();
+    private List<ReplicationReport> accounts() throws InterruptedException {
+        var accounts = new ArrayList<ReplicationReport>();
         for (var node : plan.nodes()) {
             var account = replication(node);
             if (account.isEmpty()) return List.of();

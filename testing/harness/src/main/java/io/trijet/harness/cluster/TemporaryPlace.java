@@ -9,7 +9,8 @@ public final class TemporaryPlace {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "parent directory for the clusters' data and logs (default: the system's temporary directory)")
+            description =
+                    "parent directory for the clusters' data and logs (default: the system's temporary directory)")
     private Path data = Path.of(System.getProperty("java.io.tmpdir"));
 
     public Path path() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +15,20 @@ public final class TermLeaders {
     private final Map<String, Long> latest = new HashMap<>();
     private boolean wasLeaderAlone;
 
-    private record Term(String group, long term) {}
+    private record Term(String brokerName, long term) {}
 
     /// Records one row of `groups` in a node's `/v1/replication`: its current role, and the earlier ones that it
     /// reports.
-    public synchronized void note(String node, GroupAccount group) {
-        latest.merge(group.group(), group.term(), Math::max);
-        wasLeaderAlone |= group.leads() && group.acknowledgement().equals("STORED_ONLY");
-        if (group.leads()) note(node, group.group(), group.term());
-        for (var change : group.changes())
-            if (change.change().equals("leads")) note(node, group.group(), change.term());
+    public synchronized void note(String node, ShardReport shard) {
+        latest.merge(shard.brokerName(), shard.term(), Math::max);
+        wasLeaderAlone |= shard.leads() && shard.acknowledgement().equals("STORED_ONLY");
+        if (shard.leads()) note(node, shard.brokerName(), shard.term());
+        for (var change : shard.changes())
+            if (change.change().equals("leads")) note(node, shard.brokerName(), change.term());
     }
 
-    private void note(String node, String group, long term) {
-        leaders.computeIfAbsent(new Term(group, term), _ -> new TreeSet<>()).add(node);
+    private void note(String node, String shard, long term) {
+        leaders.computeIfAbsent(new Term(shard, term), _ -> new TreeSet<>()).add(node);
     }
 
     /// True if a leader said that it had no replica to make anything safe.
@@ -45,7 +45,7 @@ public final class TermLeaders {
     public synchronized List<String> contested() {
         return leaders.entrySet().stream()
                 .filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> entry.getKey().group() + " in term "
+                .map(entry -> entry.getKey().brokerName() + " in term "
                         + entry.getKey().term() + ": " + String.join(", ", entry.getValue()))
                 .sorted()
                 .toList();

@@ -63,10 +63,10 @@ final class Chart {
         return svg.append("</svg>\n").toString();
     }
 
-    /// A round number (1, 2 or 5, and zeros) that goes into `most` at most `TICKS` times.
-    static double step(double most) {
-        double power = Math.pow(10, Math.floor(Math.log10(most / TICKS)));
-        for (int factor : List.of(1, 2, 5)) if (factor * power * TICKS >= most) return factor * power;
+    /// A round number (1, 2 or 5, and zeros) that goes into `max` at most `TICKS` times.
+    static double step(double max) {
+        double power = Math.pow(10, Math.floor(Math.log10(max / TICKS)));
+        for (int factor : List.of(1, 2, 5)) if (factor * power * TICKS >= max) return factor * power;
         return 10 * power;
     }
 
@@ -92,16 +92,16 @@ final class Chart {
     }
 
     private static double largest(List<Line> lines, boolean isX) {
-        double most = lines.stream()
+        double max = lines.stream()
                 .flatMap(line -> line.dots().stream())
                 .mapToDouble(dot -> isX ? dot.x() : dot.y())
                 .max()
                 .orElse(1);
-        return Math.max(most, Double.MIN_NORMAL);
+        return Math.max(max, Double.MIN_NORMAL);
     }
 
-    private static double place(double value, double most, boolean isX) {
-        double share = Math.min(1, value / most);
+    private static double place(double value, double max, boolean isX) {
+        double share = Math.min(1, value / max);
         return isX ? LEFT + share * (WIDTH - LEFT - 10) : HEIGHT - BOTTOM - share * (HEIGHT - BOTTOM - TOP);
     }
 

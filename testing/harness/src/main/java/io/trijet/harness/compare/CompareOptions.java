@@ -75,34 +75,34 @@ public final class CompareOptions {
     }
 
     /// What is to be compared. `rocketMq` is where the jars of Apache RocketMQ are, if it is to stand beside ours.
-    public Comparison.Wish wish(SpeedPass.Wish speed, ClusterPlan.Flush flush, Path below, Optional<Path> rocketMq)
-            throws Failure {
+    public Comparison.Options options(
+            SpeedPass.Options speed, ClusterPlan.Flush flush, Path below, Optional<Path> rocketMq) throws Failure {
         if (runs < 1 || runs > 100)
             throw new Failure(ExitCode.USAGE, "--runs must be 1 to 100, was " + runs, "for example 3");
         if (handsOffSeconds < 1 || handsOffSeconds > 600)
             throw new Failure(ExitCode.USAGE, "--hands-off must be 1 to 600, was " + handsOffSeconds, "for example 10");
         var poll = pollNameServer.map(OptionalInt::of).orElse(OptionalInt.empty());
-        var trial = new ModeTrial.Wish(speed, !noCrash, Duration.ofSeconds(handsOffSeconds), poll);
+        var trial = new ModeTrial.Options(speed, !noCrash, Duration.ofSeconds(handsOffSeconds), poll);
         var parsed = Failure.checked(
                 () -> modes.stream().map(ClusterMode::parse).toList(), "for example --modes async,dledger");
-        return new Comparison.Wish(parsed, flush, trial, below, runs, rocketMq);
+        return new Comparison.Options(parsed, flush, trial, below, runs, rocketMq);
     }
 
     /// Exit code 0: everything was measured, whatever it came to. Nodes of a `lab` stand still meanwhile.
-    public int run(Comparison.Wish wish, Output output, PrintWriter progress, LabPause lab)
+    public int run(Comparison.Options options, Output output, PrintWriter progress, LabPause lab)
             throws Failure, InterruptedException {
         if (!noReport) requireWritable();
         var listener = output.isJson() ? CompareOutput.forPrograms(output) : CompareOutput.forPeople(progress);
         Comparison.Result result;
-        try (var _ = lab.hold(output::tell)) {
-            result = new Comparison(wish).run(output.typed(), listener);
+        try (var _ = lab.hold(output::report)) {
+            result = new Comparison(options).run(output.typed(), listener);
         }
         // Printed first: a disk that is full by now takes only the files.
         if (output.isJson()) output.line(forPrograms(result));
         else output.print(result, () -> ComparisonTable.text(result));
         if (!noReport) {
             write(result);
-            output.tell("report: " + report + ", figures: " + figures());
+            output.report("report: " + report + ", figures: " + figures());
         }
         return ExitCode.DONE;
     }

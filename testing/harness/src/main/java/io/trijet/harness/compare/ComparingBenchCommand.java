@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
         subcommands = {CapacityCommand.class, ReadCommand.class},
         mixinStandardHelpOptions = true,
         description = {
-            "Measures a temporary cluster, started on free ports" + " and removed afterwards, or an existing one (--namesrv).",
+            "Measures a temporary cluster, started on free ports"
+                    + " and removed afterwards, or an existing one (--namesrv).",
             "Exit code 0 if every send was acknowledged, otherwise 1."
         })
 public final class ComparingBenchCommand extends BenchCommand {
@@ -30,8 +31,8 @@ public final class ComparingBenchCommand extends BenchCommand {
     }
 
     @Override
-    protected int compare(Comparing what) throws Failure, InterruptedException {
-        var wish = options.wish(what.speed(), what.flush(), what.below(), what.rocketMq());
-        return options.run(wish, what.output(), what.progress(), what.lab());
+    protected int compare(ComparisonOptions what) throws Failure, InterruptedException {
+        var settings = options.options(what.speed(), what.flush(), what.below(), what.rocketMq());
+        return options.run(settings, what.output(), what.progress(), what.lab());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.compare;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.harness.bench.BenchReport;
 import io.trijet.harness.bench.BenchReport.Machine;
 import io.trijet.harness.bench.Progress;
@@ -18,18 +19,18 @@ import org.apache.rocketmq.common.MQVersion;
 
 /// Runs all modes in sequence, each on its own clusters. If another product is compared, its runs alternate with
 /// Trijet's, so that other load on the machine affects both.
-public record Comparison(Wish wish) {
+public record Comparison(@JsonProperty("wish") Options options) {
     /// Settings of a comparison: the modes, when a message counts as written,
     /// what is done to each mode, where the clusters' directories are made, how often speed is measured,
     /// and where the jars of Apache RocketMQ are if it is to stand beside us.
-    public record Wish(
+    public record Options(
             List<ClusterMode> modes,
             ClusterPlan.Flush flush,
-            ModeTrial.Wish trial,
+            ModeTrial.Options trial,
             Path below,
             int runs,
             Optional<Path> rocketMq) {
-        public Wish {
+        public Options {
             modes = List.copyOf(modes);
         }
     }
@@ -70,25 +71,25 @@ public record Comparison(Wish wish) {
     public Result run(String command, Listener listener) throws Failure, InterruptedException {
         var machine = Machine.here();
         var results = new ArrayList<ModeResult>();
-        for (var mode : wish.modes()) results.addAll(compared(trials(mode), listener));
+        for (var mode : options.modes()) results.addAll(compared(trials(mode), listener));
         return Result.of(command, machine, software(), results);
     }
 
     /// Ours, then theirs.
     private List<ModeTrial> trials(ClusterMode mode) {
-        var shape = ClusterShape.of(mode, wish.flush());
-        var ours = new ModeTrial(shape, wish.below(), Optional.empty(), wish.trial());
-        if (wish.rocketMq().isEmpty()) return List.of(ours);
-        return List.of(ours, new ModeTrial(shape, wish.below(), wish.rocketMq(), wish.trial()));
+        var shape = ClusterShape.of(mode, options.flush());
+        var ours = new ModeTrial(shape, options.below(), Optional.empty(), options.trial());
+        if (options.rocketMq().isEmpty()) return List.of(ours);
+        return List.of(ours, new ModeTrial(shape, options.below(), options.rocketMq(), options.trial()));
     }
 
     private List<ModeResult> compared(List<ModeTrial> trials, Listener listener) throws Failure, InterruptedException {
         var passes = new ArrayList<List<BenchReport>>();
         for (var _ : trials) passes.add(new ArrayList<>());
-        for (int run = 1; run <= wish.runs(); run++) {
+        for (int run = 1; run <= options.runs(); run++) {
             for (int i = 0; i < trials.size(); i++) {
                 var trial = trials.get(i);
-                var which = wish.runs() == 1 ? "" : " (run " + run + " of " + wish.runs() + ")";
+                var which = options.runs() == 1 ? "" : " (run " + run + " of " + options.runs() + ")";
                 listener.step(trial.contender(), "speed", "measuring " + trial.describe() + which);
                 passes.get(i).add(trial.speed(listener.progress(trial.contender())));
             }
@@ -108,7 +109,7 @@ public record Comparison(Wish wish) {
     private List<String> software() {
         var used = new ArrayList<String>();
         used.add("Trijet's nodes: " + NodeCommand.ofThisProcess().heap() + ", each with an embedded name server");
-        if (wish.rocketMq().isPresent()) used.add(RocketMqPlan.software());
+        if (options.rocketMq().isPresent()) used.add(RocketMqPlan.software());
         used.add("official client: " + MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
         return used;
     }

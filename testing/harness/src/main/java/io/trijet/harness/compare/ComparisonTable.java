@@ -181,11 +181,11 @@ final class ComparisonTable {
 
     /// What one must know to read the ratios.
     private static String footnotes(Comparison.Result comparison) {
-        var text =
-                new StringBuilder("ratio: Trijet's result divided by RocketMQ's, per run; median of the runs\n");
+        var text = new StringBuilder("ratio: Trijet's result divided by RocketMQ's, per run; median of the runs\n");
         for (var result : comparison.modes())
             text.append(result.contender().fullLabel() + ": " + result.cluster() + "\n");
         for (var line : comparison.software()) text.append(line + "\n");
-        return text + "load average before the start: " + comparison.machine().loadBefore() + " (above 0.5 means other processes were running)\n";
+        return text + "load average before the start: " + comparison.machine().loadBefore()
+                + " (above 0.5 means other processes were running)\n";
     }
 }

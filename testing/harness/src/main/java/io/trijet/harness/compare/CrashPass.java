@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.compare;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trijet.harness.bench.Progress;
 import io.trijet.harness.bench.RateSeries;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.evidence.Acknowledged;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.workload.LeaderProbes;
 import io.trijet.harness.workload.SendingApplication;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// Kills the leader (SIGKILL) halfway through a run of sends by the official client. The cluster is left alone for a
 /// while. If it has not recovered by then, an operator intervenes, and restarts the dead node only if no other can take
 /// over. At the end that node is running in any case, and every acknowledged message is verified.
-public record CrashPass(CrashScene scene, Wish wish) {
+public record CrashPass(
+        CrashScene scene, @JsonProperty("wish") Options options) {
     static final String TOPIC = "trijet-compare";
     private static final String PROBE_TOPIC = "trijet-compare-probe";
     private static final int QUEUES = 8;
@@ -34,7 +36,7 @@ public record CrashPass(CrashScene scene, Wish wish) {
 
     /// Load and time of the pass: how many messages are acknowledged in all, how they are sent,
     /// and how long nobody helps.
-    public record Wish(long messages, SendingApplication.Pace pace, Duration handsOff) {}
+    public record Options(long messages, SendingApplication.Pace pace, Duration handsOff) {}
 
     /// `switchMillis`: from the kill until the dead leader's groups took messages again without help; null: not
     /// within `handsOffMillis`. `operatorMillis`: from what the operator did then (`operatorDid`) until they took
@@ -44,7 +46,7 @@ public record CrashPass(CrashScene scene, Wish wish) {
             long failed,
             long unknown,
             String firstError,
-            @JsonUnwrapped Proof proof,
+            @JsonUnwrapped VerificationResult proof,
             boolean automatic,
             @Nullable Long switchMillis,
             long handsOffMillis,
@@ -71,13 +73,13 @@ public record CrashPass(CrashScene scene, Wish wish) {
         var nameServers = scene.nameServers();
         scene.createTopic(TOPIC, QUEUES);
         scene.createTopic(PROBE_TOPIC, 1);
-        try (var traffic = SendingApplication.start(nameServers, TOPIC, SentMessageId.newRun(), wish.pace());
+        try (var traffic = SendingApplication.start(nameServers, TOPIC, SentMessageId.newRun(), options.pace());
                 var course = RateSeries.start(traffic::acknowledgedCount);
-                var _ = progress.begin("crash", wish.messages(), traffic::acknowledgedCount)) {
-            traffic.awaitAcknowledged(wish.messages() / 2, GIVES_UP_WITHOUT_PROGRESS);
+                var _ = progress.begin("crash", options.messages(), traffic::acknowledgedCount)) {
+            traffic.awaitAcknowledged(options.messages() / 2, GIVES_UP_WITHOUT_PROGRESS);
             double killedAt = course.seconds();
             var after = kill();
-            traffic.awaitAcknowledged(wish.messages(), GIVES_UP_WITHOUT_PROGRESS);
+            traffic.awaitAcknowledged(options.messages(), GIVES_UP_WITHOUT_PROGRESS);
             traffic.stop();
             return outcome(traffic, course.points(), killedAt, after);
         }
@@ -85,9 +87,9 @@ public record CrashPass(CrashScene scene, Wish wish) {
 
     private Switch kill() throws ClusterException, IOException, InterruptedException {
         var death = scene.killLeader();
-        var led = death.groups();
+        var led = death.brokerNames();
         try (var probes = LeaderProbes.start(PROBE_TOPIC, led, death.others())) {
-            if (isBack(probes, led, wish.handsOff()))
+            if (isBack(probes, led, options.handsOff()))
                 return new Switch(Optional.of(millis(death.atNanos(), probes, led)), "", Optional.empty());
         }
         long acted = System.nanoTime();
@@ -99,17 +101,18 @@ public record CrashPass(CrashScene scene, Wish wish) {
         }
     }
 
-    private static boolean isBack(LeaderProbes probes, Set<String> groups, Duration within)
+    private static boolean isBack(LeaderProbes probes, Set<String> brokerNames, Duration within)
             throws InterruptedException {
         return Polling.until(
                 within,
                 POLL,
-                () -> groups.stream().allMatch(group -> probes.firstNanos(group).isPresent()));
+                () -> brokerNames.stream()
+                        .allMatch(brokerName -> probes.firstNanos(brokerName).isPresent()));
     }
 
-    private static long millis(long fromNanos, LeaderProbes probes, Set<String> groups) {
-        long last = groups.stream()
-                .mapToLong(group -> probes.firstNanos(group).orElse(fromNanos))
+    private static long millis(long fromNanos, LeaderProbes probes, Set<String> brokerNames) {
+        long last = brokerNames.stream()
+                .mapToLong(brokerName -> probes.firstNanos(brokerName).orElse(fromNanos))
                 .max()
                 .orElse(fromNanos);
         return TimeUnit.NANOSECONDS.toMillis(last - fromNanos);
@@ -126,7 +129,7 @@ public record CrashPass(CrashScene scene, Wish wish) {
                 scene.prove(TOPIC, acknowledged),
                 after.afterMillis().isPresent(),
                 after.afterMillis().orElse(null),
-                wish.handsOff().toMillis(),
+                options.handsOff().toMillis(),
                 after.operatorDid(),
                 after.operatorMillis().orElse(null),
                 killedAt,

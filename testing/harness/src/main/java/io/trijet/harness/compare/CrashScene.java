@@ -4,8 +4,8 @@ package io.trijet.harness.compare;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.evidence.Acknowledged;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.ReadBack;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.peer.RocketMqCluster;
 import io.trijet.harness.peer.RocketMqPlan;
 import io.trijet.harness.peer.RocketMqPlan.Broker;
@@ -35,10 +35,11 @@ public interface CrashScene {
     Help help() throws ClusterException, IOException, InterruptedException;
 
     /// Starts the node if it is still dead, and looks for everything acknowledged.
-    Proof prove(String topic, List<Acknowledged> acknowledged) throws Failure, IOException, InterruptedException;
+    VerificationResult prove(String topic, List<Acknowledged> acknowledged)
+            throws Failure, IOException, InterruptedException;
 
     /// When the leader died, which broker names it led, and the addresses of the others, which may take over.
-    record Death(long atNanos, Set<String> groups, List<String> others) {}
+    record Death(long atNanos, Set<String> brokerNames, List<String> others) {}
 
     /// Action of the operator, in words, and the addresses that should take messages afterwards.
     record Help(String did, List<String> addresses) {
@@ -81,7 +82,7 @@ public interface CrashScene {
         }
 
         @Override
-        public Proof prove(String topic, List<Acknowledged> acknowledged)
+        public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
                 throws Failure, IOException, InterruptedException {
             return trial.prove(topic, acknowledged);
         }
@@ -104,8 +105,8 @@ public interface CrashScene {
         private Broker master() throws ClusterException, InterruptedException {
             cluster.awaitSettled();
             return cluster.master()
-                    .orElseThrow(
-                            () -> new ClusterException("RocketMQ has no master", "the machine may be overloaded; retry"));
+                    .orElseThrow(() ->
+                            new ClusterException("RocketMQ has no master", "the machine may be overloaded; retry"));
         }
 
         @Override
@@ -134,11 +135,11 @@ public interface CrashScene {
         }
 
         @Override
-        public Proof prove(String topic, List<Acknowledged> acknowledged)
+        public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
                 throws ClusterException, IOException, InterruptedException {
             for (var broker : dead()) cluster.restart(broker);
             var master = master();
-            return Proof.of(
+            return VerificationResult.of(
                     new ReadBack.Replica(
                             master.name(), nameServers(), cluster.plan().address(master)),
                     topic,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.compare;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.harness.bench.BenchReport;
 import io.trijet.harness.bench.Progress;
 import io.trijet.harness.bench.SpeedPass;
@@ -21,16 +22,21 @@ import org.jspecify.annotations.Nullable;
 /// Runs one mode of one product: measures performance on one cluster, and the effect of failures on acknowledged
 /// messages on another. Only in the second do Trijet's members connect through relays, whose overhead would show in a
 /// speed pass. The product is Apache RocketMQ if its jars are given; it is not tested for disk loss or partitions.
-public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq, Wish wish) {
+public record ModeTrial(
+        ClusterShape shape,
+        Path below,
+        Optional<Path> rocketMq,
+        @JsonProperty("wish") Options options) {
     private static final String PREFIX = "trijet-compare-";
 
     /// `isCrashed`: whether anything is broken at all. `handsOff`: how long nobody helps a cluster.
     /// `pollNameServerMillis`: between two route polls of the client that sends meanwhile; empty: its own 30 s.
-    public record Wish(SpeedPass.Wish speed, boolean isCrashed, Duration handsOff, OptionalInt pollNameServerMillis) {
-        CrashPass.Wish crash() {
+    public record Options(
+            SpeedPass.Options speed, boolean isCrashed, Duration handsOff, OptionalInt pollNameServerMillis) {
+        CrashPass.Options crash() {
             var pace = new SendingApplication.Pace(
                     speed.inFlight(), Duration.ZERO, speed.bodyBytes(), pollNameServerMillis);
-            return new CrashPass.Wish(speed.messages(), pace, handsOff);
+            return new CrashPass.Options(speed.messages(), pace, handsOff);
         }
     }
 
@@ -55,12 +61,12 @@ public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq,
 
     /// How fast it is on a cluster of its own to which nothing happens.
     BenchReport speed(Progress progress) throws Failure, InterruptedException {
-        return SpeedPass.run(shape, below, rocketMq, wish.speed(), progress);
+        return SpeedPass.run(shape, below, rocketMq, options.speed(), progress);
     }
 
     /// What mishaps do to what was acknowledged.
     Mishaps broken(Comparison.Listener listener) throws Failure, InterruptedException {
-        if (!wish.isCrashed()) return Mishaps.NONE;
+        if (!options.isCrashed()) return Mishaps.NONE;
         return rocketMq.isPresent() ? brokenPeer(rocketMq.get(), listener) : brokenCluster(listener);
     }
 
@@ -68,7 +74,8 @@ public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq,
         var contender = contender();
         return Trial.run(Trial.Setup.relayed(shape, below, PREFIX), _ -> {}, trial -> {
             listener.step(contender, "crash", "killing the leader midway, then verifying every message");
-            var crash = new CrashPass(new CrashScene.OwnScene(trial), wish.crash()).run(listener.progress(contender));
+            var crash =
+                    new CrashPass(new CrashScene.OwnScene(trial), options.crash()).run(listener.progress(contender));
             listener.step(contender, "disk", "killing the leader and erasing its disk");
             var disk = new DiskLoss(trial).run(crash.acknowledged());
             listener.step(contender, "split-brain", "isolating the leader and writing to both sides");
@@ -80,7 +87,7 @@ public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq,
     private Mishaps brokenPeer(Path jars, Comparison.Listener listener) throws Failure, InterruptedException {
         listener.step(contender(), "crash", "killing the master midway, then verifying every message");
         try (var running = RocketMqCluster.start(shape, below, jars)) {
-            var crash = new CrashPass(new PeerScene(running), wish.crash()).run(listener.progress(contender()));
+            var crash = new CrashPass(new PeerScene(running), options.crash()).run(listener.progress(contender()));
             return new Mishaps(crash.result(), null, null);
         } catch (IOException e) {
             throw Trial.unjudged(describe(), e);

@@ -23,11 +23,7 @@ final class ReportPage {
                 + "</code></p>\n");
         body.append(table(result));
         section(body, "Throughput", "Acknowledged messages per second, without faults.", throughput(result));
-        section(
-                body,
-                "Latency",
-                "Send latency by percentile (the axis stretches the tail).",
-                latency(result));
+        section(body, "Latency", "Send latency by percentile (the axis stretches the tail).", latency(result));
         if (modes.stream().anyMatch(mode -> mode.crash() != null))
             section(
                     body,
@@ -75,8 +71,8 @@ final class ReportPage {
         }
         html.append("</tbody>\n</table>\n");
         if (result.hasPeer())
-            html.append(
-                    "<p>A ratio is Trijet's result divided by RocketMQ's," + " per run; the median of the runs is shown.</p>\n");
+            html.append("<p>A ratio is Trijet's result divided by RocketMQ's,"
+                    + " per run; the median of the runs is shown.</p>\n");
         return html.toString();
     }
 
@@ -140,15 +136,21 @@ final class ReportPage {
         var machine = result.machine();
         var html = new StringBuilder("<h2>Environment</h2>\n<ul>\n");
         item(html, machine.processors() + " processors, " + machine.system() + ", Java " + machine.java());
-        item(html, "load average before the start: " + machine.loadBefore() + " (above 0.5 means other processes were running)");
+        item(
+                html,
+                "load average before the start: " + machine.loadBefore()
+                        + " (above 0.5 means other processes were running)");
         for (var software : result.software()) item(html, software);
         for (var mode : result.modes()) {
             var speed = mode.speed();
             item(
                     html,
-                    label(result, mode) + ": " + mode.cluster() + "; " + speed.client() + " client, " + speed.inFlight() + " sends in flight, " + speed.messages() + " messages" + (mode.runs().size() > 1
+                    label(result, mode) + ": " + mode.cluster() + "; " + speed.client() + " client, " + speed.inFlight()
+                            + " sends in flight, " + speed.messages() + " messages"
+                            + (mode.runs().size() > 1
                                     ? " in each of " + mode.runs().size() + " runs"
-                                    : "") + " of " + speed.sizeBytes() + " bytes after " + speed.warmupMessages() + " warm-up messages");
+                                    : "") + " of " + speed.sizeBytes() + " bytes after " + speed.warmupMessages()
+                            + " warm-up messages");
         }
         return html.append("</ul>\n").toString();
     }

@@ -61,13 +61,13 @@ public record SplitBrain(Trial trial) {
     }
 
     private SentMessage send(SentMessageId id, NodePlan node) {
-        var group = trial.plan().firstGroup();
+        var brokerName = trial.plan().firstBrokerName();
         long began = System.nanoTime();
         try {
-            var answer = new PlainSend(TOPIC, group, ANSWERS_WITHIN)
+            var answer = new PlainSend(TOPIC, brokerName, ANSWERS_WITHIN)
                     .to(node.brokerAddress(), MessageBody.of(id, BODY_BYTES));
             var place = Optional.ofNullable(answer.fields().get("queueOffset"))
-                    .map(offset -> new MessagePlace(new QueueName(TOPIC, group, 0), Long.parseLong(offset)));
+                    .map(offset -> new MessagePlace(new QueueName(TOPIC, brokerName, 0), Long.parseLong(offset)));
             return new SentMessage(id, AckStatus.ofCode(answer.code()), place, "", 1, began, System.nanoTime(), "");
         } catch (IOException e) {
             var why = String.valueOf(e.getMessage());

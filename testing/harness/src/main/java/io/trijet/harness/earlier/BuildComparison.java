@@ -71,7 +71,8 @@ record BuildComparison(String commit, String command, List<Round> rounds, List<R
                             spread(figure, Round::earlier),
                             String.format(Locale.ROOT, "%.2f (%.2f-%.2f)", ratio.median(), ratio.min(), ratio.max())));
         }
-        return command + "\n\n" + table + "\nratio: the current build's result divided by the earlier one's," + " per round: median, with minimum and maximum\n"
+        return command + "\n\n" + table + "\nratio: the current build's result divided by the earlier one's,"
+                + " per round: median, with minimum and maximum\n"
                 + (isWhole() ? "" : "NOT every message of every run was acknowledged, or delivered\n");
     }
 
@@ -81,8 +82,8 @@ record BuildComparison(String commit, String command, List<Round> rounds, List<R
                 .map(figure.value())
                 .flatMapToDouble(OptionalDouble::stream)
                 .summaryStatistics();
-        var least = String.format(Locale.ROOT, figure.format(), values.getMin());
-        var most = String.format(Locale.ROOT, figure.format(), values.getMax());
-        return least.equals(most) ? least : least + "-" + most;
+        var lowest = String.format(Locale.ROOT, figure.format(), values.getMin());
+        var limit = String.format(Locale.ROOT, figure.format(), values.getMax());
+        return lowest.equals(limit) ? lowest : lowest + "-" + limit;
     }
 }

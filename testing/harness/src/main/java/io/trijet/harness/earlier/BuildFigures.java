@@ -14,12 +14,12 @@ record BuildFigures(double messagesPerSecond, OptionalDouble p99Millis, double b
 
     static BuildFigures of(byte[] report, boolean isWhole) throws Failure {
         try {
-            var told = JSON.readTree(report);
-            var p99 = told.path("latencyMillis").path("p99");
+            var reported = JSON.readTree(report);
+            var p99 = reported.path("latencyMillis").path("p99");
             return new BuildFigures(
-                    told.required("messagesPerSecond").asDouble(),
+                    reported.required("messagesPerSecond").asDouble(),
                     p99.isMissingNode() ? OptionalDouble.empty() : OptionalDouble.of(p99.asDouble()),
-                    told.required("cpu").required("brokersPerMillion").asDouble(),
+                    reported.required("cpu").required("brokersPerMillion").asDouble(),
                     isWhole);
         } catch (JacksonException e) {
             throw new Failure(

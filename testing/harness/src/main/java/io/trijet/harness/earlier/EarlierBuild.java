@@ -38,7 +38,8 @@ public record EarlierBuild(Path directory, String commit) {
         } catch (IOException e) {
             throw new Failure(ExitCode.CONFIGURATION, "git could not be started: " + e.getMessage(), "install git", e);
         }
-        throw new Failure(ExitCode.USAGE, checkout + " has no commit '" + name + "'", "git log --oneline lists the commits");
+        throw new Failure(
+                ExitCode.USAGE, checkout + " has no commit '" + name + "'", "git log --oneline lists the commits");
     }
 
     /// Into a directory beside it, which is renamed once it is whole.

@@ -48,7 +48,7 @@ public final class EarlierBuildOption {
                         "leave " + option + " away");
         var present = checkout();
         var earlier = EarlierBuild.of(present, commit.orElseThrow());
-        var comparison = new BuildRounds(present, earlier, load, output::tell).run(rounds);
+        var comparison = new BuildRounds(present, earlier, load, output::report).run(rounds);
         output.print(comparison, comparison::toText);
         return comparison.isWhole() ? ExitCode.DONE : ExitCode.NO;
     }

@@ -87,7 +87,8 @@ public final class ReadBack implements AutoCloseable {
                 case ResponseCode.SUCCESS -> {
                     decode(queue, response.getBody(), reader);
                     if (next <= offset)
-                        throw new IOException(node.name() + " returned messages of " + queue + " at " + offset + ", but a next offset of " + next);
+                        throw new IOException(node.name() + " returned messages of " + queue + " at " + offset
+                                + ", but a next offset of " + next);
                     emptyAnswers = 0;
                 }
                 // A node that has lost the topic with its disk holds none of its messages.

@@ -59,7 +59,7 @@ final class Entrance implements AutoCloseable {
 
     private static EveryKindOfClient.Cluster reachedAt(String nameServers, String endpoints, ClusterPlan plan) {
         return new EveryKindOfClient.Cluster(
-                nameServers, new GrpcAccess(endpoints, OwnCredentials.known()), plan.groups());
+                nameServers, new GrpcAccess(endpoints, OwnCredentials.known()), plan.brokerNames());
     }
 
     @Override

@@ -33,13 +33,18 @@ import picocli.CommandLine.Option;
         name = "failover",
         header = "Measure what a failover costs clients",
         description = {
-            "Repeatedly injects a fault into the busiest leader of a temporary raft" + " cluster while the unmodified official client sends and consumes with" + " its default settings. Measures the outage and reads all messages back.",
-            "A trial ends when the consumer has resumed on the affected queues." + " Without --restart or --one-address, that takes until the client's next route poll, up to 30 s.",
-            "Progress goes to standard error. Exit code 0 if no acknowledged message was lost," + " reordered, different between replicas or skipped" + " by the consumer, and every term had one leader.",
+            "Repeatedly injects a fault into the busiest leader of a temporary raft"
+                    + " cluster while the unmodified official client sends and consumes with"
+                    + " its default settings. Measures the outage and reads all messages back.",
+            "A trial ends when the consumer has resumed on the affected queues."
+                    + " Without --restart or --one-address, that takes until the client's next route poll, up to 30 s.",
+            "Progress goes to standard error. Exit code 0 if no acknowledged message was lost,"
+                    + " reordered, different between replicas or skipped"
+                    + " by the consumer, and every term had one leader.",
             "Exit code 1 otherwise, or if no trial counted, or if a trial could not be finished."
         })
 public final class FailoverCommand implements Callable<Integer> {
-    private static final int MOST_TRIALS = 1_000;
+    private static final int MAX_TRIALS = 1_000;
     private static final String HINT = "see ./trijet failover --help";
 
     @Mixin
@@ -50,7 +55,10 @@ public final class FailoverCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FAULT",
             description = {
-                "kill (kill -9), pause (SIGSTOP), rolling (restart all nodes one by one)," + " late (delay its traffic to the other nodes by 100 ms), late-fsync (delay" + " its fsyncs by 100 ms; needs root and strace), one-of-three-zones (zone outage)," + " or larger-of-two-zones (zone outage, followed by trijet recover)"
+                "kill (kill -9), pause (SIGSTOP), rolling (restart all nodes one by one),"
+                        + " late (delay its traffic to the other nodes by 100 ms), late-fsync (delay"
+                        + " its fsyncs by 100 ms; needs root and strace), one-of-three-zones (zone outage),"
+                        + " or larger-of-two-zones (zone outage, followed by trijet recover)"
             })
     private FailoverFault fault = FailoverFault.KILL;
 
@@ -64,7 +72,7 @@ public final class FailoverCommand implements Callable<Integer> {
             names = {"--broker-names", "--groups"},
             paramLabel = "N",
             description = "number of broker names (default: the same as trijet up)")
-    private Optional<Integer> groups = Optional.empty();
+    private Optional<Integer> shardCount = Optional.empty();
 
     @Option(
             names = "--threads",
@@ -75,7 +83,8 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(
             names = "--send-pause",
             paramLabel = "MILLIS",
-            description = "pause of each thread after a message," + " so that the machine is not saturated (default: ${DEFAULT-VALUE})")
+            description = "pause of each thread after a message,"
+                    + " so that the machine is not saturated (default: ${DEFAULT-VALUE})")
     private long sendPauseMillis = 2;
 
     @Option(
@@ -131,7 +140,7 @@ public final class FailoverCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException, IOException {
         var shape = Failure.checked(this::shape, HINT);
         var settings = Failure.checked(this::settings, HINT);
-        output.tell("starting a cluster of " + shape.describe() + " ...");
+        output.report("starting a cluster of " + shape.describe() + " ...");
         var below = place.path();
         List<TrialResult> results;
         try (var files = security.open(below);
@@ -144,7 +153,7 @@ public final class FailoverCommand implements Callable<Integer> {
                     new Trial.Setup(shape, directory, keys, fault == FailoverFault.LATE, NodeCommand.ofThisProcess());
             results = Trial.run(
                     setup,
-                    output::tell,
+                    output::report,
                     trial -> trials(new FailoverTrial(trial, settings, entrance.open(trial.cluster()))));
         }
         var report = Report.of(output.typed(), shape.describe(), client(), results);
@@ -157,7 +166,7 @@ public final class FailoverCommand implements Callable<Integer> {
         var results = new ArrayList<TrialResult>();
         for (int number = 1; isFinished && number <= trials; number++) {
             results.add(trial(trial, number));
-            output.tell(line(results.getLast()));
+            output.report(line(results.getLast()));
         }
         return results;
     }
@@ -174,18 +183,19 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private ClusterShape shape() {
         var mode = ClusterMode.RAFT;
-        return new ClusterShape(mode, nodes, groups.orElse(mode.defaultGroups()), ClusterPlan.Flush.SYNC);
+        return new ClusterShape(mode, nodes, shardCount.orElse(mode.defaultShards()), ClusterPlan.Flush.SYNC);
     }
 
     private FailoverTrial.Settings settings() {
-        if (trials < 1 || trials > MOST_TRIALS)
-            throw new IllegalArgumentException("--trials must be 1 to " + MOST_TRIALS + ", was " + trials);
-        if (threads < 1 || threads > 128) throw new IllegalArgumentException("--threads must be 1 to 128, was " + threads);
+        if (trials < 1 || trials > MAX_TRIALS)
+            throw new IllegalArgumentException("--trials must be 1 to " + MAX_TRIALS + ", was " + trials);
+        if (threads < 1 || threads > 128)
+            throw new IllegalArgumentException("--threads must be 1 to 128, was " + threads);
         if (fault == FailoverFault.LATE_FSYNC && !Prerequisite.STRACE.isMet())
             throw new IllegalArgumentException("--fault late-fsync needs " + Prerequisite.STRACE.text());
         if (sendPauseMillis < 0 || clientsPauseMillis < 0 || pauseSeconds < 1 || observeSeconds < 1)
-            throw new IllegalArgumentException(
-                    "--send-pause and --clients-pause must be at least 0," + " --pause-seconds and --observe-seconds at least 1");
+            throw new IllegalArgumentException("--send-pause and --clients-pause must be at least 0,"
+                    + " --pause-seconds and --observe-seconds at least 1");
         if (!fault.settings().isEmpty() && nodes != 3)
             throw new IllegalArgumentException("--fault " + fault + " needs --nodes 3");
         if (restart && fault != FailoverFault.KILL)
@@ -206,7 +216,9 @@ public final class FailoverCommand implements Callable<Integer> {
     private static String line(TrialResult result) {
         if (!result.counts()) return "trial " + result.trial() + " is void: " + result.voided();
         var why = result.failedSends() == 0 ? "" : " (" + result.firstError() + ")";
-        return "trial " + result.trial() + ": gap " + result.longestGapMillis() + " ms, failed sends " + result.failedSends() + why + ", broker names " + result.groups() + ", phases " + result.phases() + ", lost " + result.proof().lost() + ", " + result.consumer()
+        return "trial " + result.trial() + ": gap " + result.longestGapMillis() + " ms, failed sends "
+                + result.failedSends() + why + ", broker names " + result.shards() + ", phases " + result.phases()
+                + ", lost " + result.proof().lost() + ", " + result.consumer()
                 + (result.allClients().longestGapMillis().isEmpty() ? "" : ", " + result.allClients())
                 + (result.latencies() == null ? "" : ", " + result.latencies());
     }

@@ -7,10 +7,10 @@ import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
 import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.failover.TrialResult.ConsumerResult;
-import io.trijet.harness.failover.TrialResult.GroupResult;
+import io.trijet.harness.failover.TrialResult.ShardResult;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.trial.ClusterWatchdog;
-import io.trijet.harness.trial.Fault;
+import io.trijet.harness.trial.InjectedFault;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.ConsumingApplication;
 import io.trijet.harness.workload.ConsumingApplication.Subscription;
@@ -93,11 +93,13 @@ final class FailoverTrial {
             trial.hold(WARM_UP);
             if (traffic.acknowledgedCount() == 0)
                 return TrialResult.voided(number, "nothing was acknowledged before the fault: " + traffic.firstError());
-            var groups = cluster.plan().groups();
-            if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasHeardOf(groups)))
-                return TrialResult.voided(number, "the consumer did not receive messages from every broker name before the fault");
+            var brokerNames = cluster.plan().brokerNames();
+            if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasHeardOf(brokerNames)))
+                return TrialResult.voided(
+                        number, "the consumer did not receive messages from every broker name before the fault");
             var stuck = others.awaitWorking(CONSUMER_IS_BACK_WITHIN);
-            if (!stuck.isEmpty()) return TrialResult.voided(number, "these clients made no progress before the fault: " + stuck);
+            if (!stuck.isEmpty())
+                return TrialResult.voided(number, "these clients made no progress before the fault: " + stuck);
             var taking = new Taking(number, topic, traffic, consumption, others);
             return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking);
         }
@@ -120,9 +122,9 @@ final class FailoverTrial {
     private boolean isBalanced() throws InterruptedException {
         var leaders = cluster.leaders().all();
         var nodes = cluster.plan().nodes();
-        var groups = cluster.plan().groups();
-        for (int i = 0; i < groups.size(); i++) {
-            var leader = leaders.get(groups.get(i));
+        var brokerNames = cluster.plan().brokerNames();
+        for (int i = 0; i < brokerNames.size(); i++) {
+            var leader = leaders.get(brokerNames.get(i));
             if (leader == null || !leader.node().equals(nodes.get(i % nodes.size()))) return false;
         }
         return true;
@@ -134,12 +136,12 @@ final class FailoverTrial {
         trial.play(settings.fault().steps());
         var fault = trial.last();
         var name = fault.node().name();
-        var groups = fault.led().keySet();
-        if (groups.isEmpty() || !fault.hasBitten()) {
+        var brokerNames = fault.led().keySet();
+        if (brokerNames.isEmpty() || !fault.hasBitten()) {
             trial.play("heal, settle");
             return TrialResult.voided(
                     taking.number(),
-                    groups.isEmpty()
+                    brokerNames.isEmpty()
                             ? "no node was a leader when the fault was due"
                             : "the fault had no effect: " + name + " kept running");
         }
@@ -147,12 +149,13 @@ final class FailoverTrial {
                 .filter(node -> !fault.nodes().contains(node))
                 .map(NodePlan::brokerAddress)
                 .toList();
-        try (var probes = LeaderProbes.start(PROBE_TOPIC, groups, live)) {
-            var acknowledged = taking.traffic().byGroup();
-            var busiest = Collections.max(groups, Comparator.comparing(group -> acknowledged.getOrDefault(group, 0L)));
+        try (var probes = LeaderProbes.start(PROBE_TOPIC, brokerNames, live)) {
+            var acknowledged = taking.traffic().byShard();
+            var busiest = Collections.max(
+                    brokerNames, Comparator.comparing(brokerName -> acknowledged.getOrDefault(brokerName, 0L)));
             var change = new SwitchWatch(cluster, fault, busiest);
             boolean isConsumerBack = endure(fault, probes, change, taking);
-            var watch = new ConsumerResult.Watch(groups, fault.atNanos(), System.nanoTime(), isConsumerBack);
+            var watch = new ConsumerResult.Watch(brokerNames, fault.atNanos(), System.nanoTime(), isConsumerBack);
             taking.traffic().stop();
             taking.others().stop();
             trial.play("heal, settle");
@@ -162,42 +165,44 @@ final class FailoverTrial {
                     taking,
                     name,
                     watch,
-                    new Account(groups(fault, probes), change.phases(probes.firstNanos(busiest)), underWay));
+                    new Account(shards(fault, probes), change.phases(probes.firstNanos(busiest)), underWay));
         }
     }
 
     /// Until it is over: the least time has passed, and every group answered and reached the consumer, or was
     /// waited for long enough. True if all of them reached the consumer.
-    private boolean endure(Fault fault, LeaderProbes probes, SwitchWatch change, Taking taking)
+    private boolean endure(InjectedFault fault, LeaderProbes probes, SwitchWatch change, Taking taking)
             throws ClusterException, IOException, InterruptedException {
         boolean isPaused = settings.fault() == FailoverFault.PAUSE && !settings.watchdog();
-        var least = isPaused ? settings.pause().plus(AFTER_THE_PAUSE) : settings.observe();
-        if (settings.fault().isSlowness()) least = least.plus(Latencies.AFTER);
-        long longest = Math.max(PATIENCE * least.toNanos(), CONSUMER_IS_BACK_WITHIN.toNanos());
+        var min = isPaused ? settings.pause().plus(AFTER_THE_PAUSE) : settings.observe();
+        if (settings.fault().isSlowness()) min = min.plus(Latencies.AFTER);
+        long longest = Math.max(PATIENCE * min.toNanos(), CONSUMER_IS_BACK_WITHIN.toNanos());
         while (true) {
             long passed = System.nanoTime() - fault.atNanos();
             if (settings.restart() || (isPaused && passed >= settings.pause().toNanos())) trial.play("heal");
             change.look();
-            boolean isBack =
-                    fault.led().keySet().stream().allMatch(group -> isBack(fault, group, probes, taking.consumption()))
-                            && (passed < least.toNanos() || taking.others().areWorking());
-            if (passed >= (isBack ? least.toNanos() : longest)) return isBack;
+            boolean isBack = fault.led().keySet().stream()
+                            .allMatch(brokerName -> isBack(fault, brokerName, probes, taking.consumption()))
+                    && (passed < min.toNanos() || taking.others().areWorking());
+            if (passed >= (isBack ? min.toNanos() : longest)) return isBack;
             trial.hold(POLL);
         }
     }
 
     /// The group answers again, and the consumer has got something from it that was stored since.
-    private static boolean isBack(Fault strike, String group, LeaderProbes probes, ConsumingApplication consumption) {
-        return probes.firstNanos(group)
+    private static boolean isBack(
+            InjectedFault strike, String brokerName, LeaderProbes probes, ConsumingApplication consumption) {
+        return probes.firstNanos(brokerName)
                 .map(at -> strike.atMillis() + strike.millisUntil(at))
-                .filter(since -> consumption.hasSince(group, since))
+                .filter(since -> consumption.hasSince(brokerName, since))
                 .isPresent();
     }
 
-    private static List<GroupResult> groups(Fault strike, LeaderProbes probes) {
+    private static List<ShardResult> shards(InjectedFault strike, LeaderProbes probes) {
         return strike.led().keySet().stream()
-                .map(group -> new GroupResult(
-                        group, probes.firstNanos(group).map(strike::millisUntil).orElse(null)))
+                .map(brokerName -> new ShardResult(
+                        brokerName,
+                        probes.firstNanos(brokerName).map(strike::millisUntil).orElse(null)))
                 .toList();
     }
 
@@ -206,7 +211,7 @@ final class FailoverTrial {
     private TrialResult rolling(Taking taking) throws ClusterException, IOException, InterruptedException {
         long began = System.nanoTime();
         trial.play(settings.fault().steps());
-        var watch = new ConsumerResult.Watch(cluster.plan().groups(), began, System.nanoTime(), true);
+        var watch = new ConsumerResult.Watch(cluster.plan().brokerNames(), began, System.nanoTime(), true);
         taking.traffic().stop();
         taking.others().stop();
         return result(taking, "all", watch, new Account(List.of(), Map.of(), 0));
@@ -215,7 +220,7 @@ final class FailoverTrial {
     // ---- What it came to
 
     /// Observations of the switch itself.
-    private record Account(List<GroupResult> groups, Map<String, Long> phases, long failedUnderWay) {}
+    private record Account(List<ShardResult> shards, Map<String, Long> phases, long failedUnderWay) {}
 
     private TrialResult result(Taking taking, String struck, ConsumerResult.Watch watch, Account account)
             throws ClusterException, IOException, InterruptedException {
@@ -233,12 +238,14 @@ final class FailoverTrial {
                 account.failedUnderWay(),
                 traffic.firstError(),
                 traffic.gapMillis(watch.fromNanos(), watch.toNanos()),
-                account.groups(),
+                account.shards(),
                 account.phases(),
                 proof,
                 cluster.leaders().contested().isEmpty(),
                 ConsumerResult.of(taking.consumption().deliveries(), acknowledged, watch),
                 taking.others().result(watch.fromNanos(), watch.toNanos()),
-                settings.fault().isSlowness() ? Latencies.of(traffic.sent(), watch.groups(), watch.fromNanos()) : null);
+                settings.fault().isSlowness()
+                        ? Latencies.of(traffic.sent(), watch.brokerNames(), watch.fromNanos())
+                        : null);
     }
 }

@@ -2,7 +2,7 @@
 package io.trijet.harness.failover;
 
 import io.trijet.harness.cluster.ClusterException;
-import io.trijet.harness.evidence.Proof;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.EveryKindOfClient;
@@ -42,7 +42,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
 
     /// A version 5 producer gets to each broker name once in a round of them.
     private List<String> stuck() {
-        var lately = pause.multipliedBy(trial.plan().groups().size()).plusSeconds(1);
+        var lately = pause.multipliedBy(trial.plan().brokerNames().size()).plusSeconds(1);
         return clients.map(all -> all.stuckSince(System.nanoTime() - lately.toNanos()))
                 .orElse(List.of());
     }
@@ -52,7 +52,7 @@ record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clien
     }
 
     /// `others` together with the proof for the ordered producer's messages.
-    Proof prove(Proof others) throws ClusterException, IOException, InterruptedException {
+    VerificationResult prove(VerificationResult others) throws ClusterException, IOException, InterruptedException {
         return clients.isEmpty()
                 ? others
                 : others.and(trial.prove(topic, clients.get().acknowledged()));

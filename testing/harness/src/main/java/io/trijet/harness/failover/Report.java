@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.failover;
 
-import io.trijet.harness.evidence.Proof;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.failover.TrialResult.ConsumerResult;
-import io.trijet.harness.failover.TrialResult.GroupResult;
+import io.trijet.harness.failover.TrialResult.ShardResult;
 import io.trijet.protocol.text.TextTable;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -25,7 +26,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
             long longestGapMillis,
             long medianFirstAckMillis,
             long longestFirstAckMillis,
-            int groupsWithoutAck,
+            @JsonProperty("groupsWithoutAck") int shardsWithoutAck,
             long lost,
             long duplicated,
             long outOfOrder,
@@ -42,8 +43,8 @@ record Report(String command, String cluster, String client, List<TrialResult> t
             var proofs = counted.stream().map(TrialResult::proof).toList();
             var consumers = counted.stream().map(TrialResult::consumer).toList();
             var consumerGaps = consumerGaps(counted);
-            long groups =
-                    counted.stream().mapToLong(trial -> trial.groups().size()).sum();
+            long shardCount =
+                    counted.stream().mapToLong(trial -> trial.shards().size()).sum();
             return new Summary(
                     counted.size(),
                     trials.size() - counted.size(),
@@ -53,10 +54,10 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                     max(gaps),
                     median(firsts),
                     max(firsts),
-                    (int) groups - firsts.size(),
-                    proofs.stream().mapToLong(Proof::lost).sum(),
-                    proofs.stream().mapToLong(Proof::duplicated).sum(),
-                    proofs.stream().mapToLong(Proof::outOfOrder).sum(),
+                    (int) shardCount - firsts.size(),
+                    proofs.stream().mapToLong(VerificationResult::lost).sum(),
+                    proofs.stream().mapToLong(VerificationResult::duplicated).sum(),
+                    proofs.stream().mapToLong(VerificationResult::outOfOrder).sum(),
                     median(consumerGaps),
                     max(consumerGaps),
                     (int) consumers.stream()
@@ -84,8 +85,8 @@ record Report(String command, String cluster, String client, List<TrialResult> t
 
     private static List<Long> firstAcks(List<TrialResult> counted) {
         return counted.stream()
-                .flatMap(trial -> trial.groups().stream())
-                .map(GroupResult::firstAckMillis)
+                .flatMap(trial -> trial.shards().stream())
+                .map(ShardResult::firstAckMillis)
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -108,9 +109,11 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         text.append(Histogram.of("longest gap without any acknowledged send", gaps(counted)));
         var firsts = firstAcks(counted);
         if (!firsts.isEmpty())
-            text.append("\n" + Histogram.of("first acknowledgement from an affected broker name through a live node", firsts));
+            text.append("\n"
+                    + Histogram.of("first acknowledgement from an affected broker name through a live node", firsts));
         text.append("\n"
-                + Histogram.of("longest consumer gap on the affected broker names' queues", consumerGaps(counted)) + "\n"
+                + Histogram.of("longest consumer gap on the affected broker names' queues", consumerGaps(counted))
+                + "\n"
                 + consumers(counted));
         text.append(byName(
                 "CLIENT'S LONGEST GAP",
@@ -119,7 +122,8 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                         .toList()));
         if (counted.stream()
                 .anyMatch(trial -> !trial.allClients().longestGapMillis().isEmpty()))
-            text.append("failed sends of these clients: " + counted.stream()
+            text.append("failed sends of these clients: "
+                    + counted.stream()
                             .mapToLong(trial -> trial.allClients().failedSends())
                             .sum() + "\n");
         for (var trial : counted)
@@ -218,10 +222,10 @@ record Report(String command, String cluster, String client, List<TrialResult> t
             while (counts[first] == 0) first++;
             int last = counts.length - 1;
             while (counts[last] == 0) last--;
-            int most = Arrays.stream(counts).max().orElse(0);
+            int max = Arrays.stream(counts).max().orElse(0);
             var text = new StringBuilder(title).append('\n');
             for (int range = first; range <= last; range++) {
-                int bar = counts[range] == 0 ? 0 : Math.max(1, counts[range] * WIDEST_BAR / Math.max(most, WIDEST_BAR));
+                int bar = counts[range] == 0 ? 0 : Math.max(1, counts[range] * WIDEST_BAR / Math.max(max, WIDEST_BAR));
                 text.append(String.format(
                         Locale.ROOT, "  %12s ms %4d  %s%n", label(range), counts[range], "#".repeat(bar)));
             }

@@ -3,7 +3,7 @@ package io.trijet.harness.failover;
 
 import io.trijet.harness.cluster.SwitchTimes;
 import io.trijet.harness.cluster.TemporaryCluster;
-import io.trijet.harness.trial.Fault;
+import io.trijet.harness.trial.InjectedFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,22 +13,22 @@ import java.util.OptionalLong;
 /// Collects the nodes' reports about the failover of one shard after a fault. Single-threaded.
 final class SwitchWatch {
     private final TemporaryCluster cluster;
-    private final Fault fault;
-    private final String group;
+    private final InjectedFault fault;
+    private final String brokerName;
     private long seenTerm;
     private SwitchTimes times = SwitchTimes.NONE;
 
-    SwitchWatch(TemporaryCluster cluster, Fault fault, String group) {
+    SwitchWatch(TemporaryCluster cluster, InjectedFault fault, String brokerName) {
         this.cluster = cluster;
         this.fault = fault;
-        this.group = group;
+        this.brokerName = brokerName;
     }
 
     void look() throws InterruptedException {
         var accounts = new ArrayList<SwitchTimes.Account>();
         for (var node : cluster.plan().nodes())
             cluster.replication(node)
-                    .flatMap(account -> account.group(group))
+                    .flatMap(account -> account.shard(brokerName))
                     .ifPresent(row -> accounts.add(new SwitchTimes.Account(node.name(), row)));
         // An election may have to be repeated, and a later term may be a transfer back to the preferred leader.
         var term = firstTerm(accounts, "safe").or(() -> firstTerm(accounts, "leads"));
@@ -42,10 +42,10 @@ final class SwitchWatch {
     /// The first term after the fault in which a node reports this change.
     private Optional<Long> firstTerm(List<SwitchTimes.Account> accounts, String change) {
         return accounts.stream()
-                .flatMap(account -> account.group().changes().stream())
+                .flatMap(account -> account.shard().changes().stream())
                 .filter(row -> row.change().equals(change))
                 .map(row -> row.term())
-                .filter(term -> term > fault.led().getOrDefault(group, 0L))
+                .filter(term -> term > fault.led().getOrDefault(brokerName, 0L))
                 .min(Long::compare);
     }
 

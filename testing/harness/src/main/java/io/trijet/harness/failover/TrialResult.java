@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.failover;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trijet.harness.evidence.Acknowledged;
 import io.trijet.harness.evidence.DeliveredMessage;
 import io.trijet.harness.evidence.Gaps;
 import io.trijet.harness.evidence.MessagePlace;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.evidence.VerificationResult;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The result of one trial. Its JSON is an element of `trials`.
 ///
 /// `voided` says why the trial is invalid, and is empty for one that counts. `longestGapMillis`: the longest time after
-/// the fault without any acknowledged send. `groups`: the shards that the affected node led. `failedUnderWay`: the
+/// the fault without any acknowledged send. `shards`: the shards that the affected node led. `failedUnderWay`: the
 /// failed sends that began before the client could notice the fault. `latencies`: those of the sends to these shards if
 /// the node was slowed down, otherwise null.
 record TrialResult(
@@ -30,16 +31,18 @@ record TrialResult(
         long failedUnderWay,
         String firstError,
         long longestGapMillis,
-        List<GroupResult> groups,
+        @JsonProperty("groups") List<ShardResult> shards,
         Map<String, Long> phases,
-        @JsonUnwrapped Proof proof,
+        @JsonUnwrapped VerificationResult proof,
         boolean oneLeaderPerTerm,
         ConsumerResult consumer,
         OtherClients.Result allClients,
         @Nullable Latencies latencies) {
     /// Result for one broker name. `firstAckMillis`: from the fault until a live node acknowledged a message for
     /// it; absent (null) if none did while the trial ran.
-    record GroupResult(String group, @Nullable Long firstAckMillis) {}
+    record ShardResult(
+            @JsonProperty("group") String brokerName,
+            @Nullable Long firstAckMillis) {}
 
     boolean counts() {
         return voided.isEmpty();
@@ -66,7 +69,7 @@ record TrialResult(
                 0,
                 List.of(),
                 Map.of(),
-                new Proof(0, 0, 0, true),
+                new VerificationResult(0, 0, 0, true),
                 true,
                 ConsumerResult.NONE,
                 OtherClients.Result.NONE,
@@ -91,16 +94,16 @@ record TrialResult(
         static final ConsumerResult NONE = new ConsumerResult(0, 0, true, 0, 0, 0);
 
         /// Broker names whose gaps are looked for, and the time: from the fault to the end of the trial.
-        record Watch(Collection<String> groups, long fromNanos, long toNanos, boolean cameBack) {}
+        record Watch(Collection<String> brokerNames, long fromNanos, long toNanos, boolean cameBack) {}
 
         private record Given(MessagePlace place, SentMessageId id) {}
 
         static ConsumerResult of(List<DeliveredMessage> deliveries, List<Acknowledged> acknowledged, Watch watch) {
-            long longest = watch.groups().stream()
-                    .mapToLong(group -> gapMillis(
+            long longest = watch.brokerNames().stream()
+                    .mapToLong(brokerName -> gapMillis(
                             deliveries,
                             watch,
-                            delivery -> delivery.place().queue().broker().equals(group)))
+                            delivery -> delivery.place().queue().broker().equals(brokerName)))
                     .max()
                     .orElse(0);
             var places = new HashSet<MessagePlace>();

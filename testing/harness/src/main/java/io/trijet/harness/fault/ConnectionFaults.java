@@ -52,7 +52,7 @@ final class ConnectionFaults {
         return new Injection(
                 () -> {
                     int standing = strangers.standing();
-                    stage.tell(standing + " of " + CROWD + " extra connections were accepted");
+                    stage.report(standing + " of " + CROWD + " extra connections were accepted");
                     return strangers.open().size() == CROWD && standing < FEW_FILES;
                 },
                 () -> {
@@ -68,7 +68,7 @@ final class ConnectionFaults {
         return new Injection(
                 () -> {
                     int standing = strangers.standing();
-                    stage.tell(standing + " of " + HALF_FRAMES + " connections with a partial frame are still open");
+                    stage.report(standing + " of " + HALF_FRAMES + " connections with a partial frame are still open");
                     return standing > HALF_FRAMES / 2;
                 },
                 strangers::leave);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.fault;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.Leaders;
 import io.trijet.harness.cluster.NodeApiClient;
@@ -33,7 +33,7 @@ public final class FaultScene implements AutoCloseable {
     private static final Duration RESTS_BEFORE_RESTART = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PROMOTES_WITHIN = Duration.ofSeconds(15);
-    private static final int MOST_RESTARTS = 20;
+    private static final int MAX_RESTARTS = 20;
 
     private final TemporaryCluster cluster;
     private final Links links;
@@ -76,7 +76,7 @@ public final class FaultScene implements AutoCloseable {
     }
 
     /// For people who read the course of the run.
-    void tell(String what) {
+    void report(String what) {
         listener.accept(what);
     }
 
@@ -100,7 +100,7 @@ public final class FaultScene implements AutoCloseable {
 
     private NodePlan leader() throws InterruptedException {
         return cluster.leaders()
-                .await(cluster.plan().firstGroup(), 0, LED_WITHIN)
+                .await(cluster.plan().firstBrokerName(), 0, LED_WITHIN)
                 .map(Leaders.Leader::node)
                 .orElseGet(cluster.plan().nodes()::getFirst);
     }
@@ -121,24 +121,25 @@ public final class FaultScene implements AutoCloseable {
         if (cluster.plan().mode().electsLeaders()) return Optional.empty();
         isMasterReplaced = true;
         var promoted = promoteBestOf(cluster.plan().others(former));
-        tell("operator: " + promoted.map(node -> node + " promoted").orElse("no node could be promoted")
+        report("operator: " + promoted.map(node -> node + " promoted").orElse("no node could be promoted")
                 + " in place of " + former.name());
         return promoted;
     }
 
     /// The one with the longest log.
     private Optional<String> promoteBestOf(List<NodePlan> nodes) throws InterruptedException {
-        var group = cluster.plan().firstGroup();
+        var brokerName = cluster.plan().firstBrokerName();
         var ends = new HashMap<NodePlan, Long>();
         for (var node : nodes)
             cluster.replication(node)
                     .ifPresent(account -> ends.put(
-                            node, account.group(group).map(GroupAccount::end).orElse(0L)));
+                            node,
+                            account.shard(brokerName).map(ShardReport::end).orElse(0L)));
         var best = ends.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
         try {
-            if (best.isPresent()) cluster.http().promote(best.get(), group, true, PROMOTES_WITHIN);
+            if (best.isPresent()) cluster.http().promote(best.get(), brokerName, true, PROMOTES_WITHIN);
             return best.map(NodePlan::name);
-        } catch (IOException | NodeApiClient.Refused e) {
+        } catch (IOException | NodeApiClient.Rejected e) {
             return Optional.empty();
         }
     }
@@ -164,7 +165,7 @@ public final class FaultScene implements AutoCloseable {
         var process = cluster.process(node);
         if (process.state() != NodeProcess.State.CRASHED) return;
         var what = node.name() + " exited unexpectedly with code " + process.exitCode();
-        tell(what);
+        report(what);
         if (!mayEnd.contains(node.name())) crashes.add(what);
     }
 
@@ -188,13 +189,13 @@ public final class FaultScene implements AutoCloseable {
             long now = System.nanoTime();
             if (now - began > SETTLES_WITHIN.toNanos())
                 throw new ClusterException(
-                        "the cluster has not settled " + SETTLES_WITHIN.toSeconds() + " s after all faults were healed: "
-                                + standing(),
+                        "the cluster has not settled " + SETTLES_WITHIN.toSeconds()
+                                + " s after all faults were healed: " + standing(),
                         "the nodes' logs are in " + cluster.path());
             if (now - started > RESTS_BEFORE_RESTART.toNanos()) {
                 started = now;
                 for (var node : cluster.plan().nodes()) {
-                    if (cluster.process(node).isAlive() || restarts == MOST_RESTARTS) continue;
+                    if (cluster.process(node).isAlive() || restarts == MAX_RESTARTS) continue;
                     restarts++;
                     start(node);
                 }
@@ -213,7 +214,7 @@ public final class FaultScene implements AutoCloseable {
     private void promoteBest() throws InterruptedException {
         if (cluster.plan().mode().electsLeaders()) return;
         isMasterReplaced = true;
-        tell("operator: no leader; " + promoteBestOf(cluster.plan().nodes()).orElse("nobody") + " promoted");
+        report("operator: no leader; " + promoteBestOf(cluster.plan().nodes()).orElse("nobody") + " promoted");
     }
 
     private String standing() throws InterruptedException {
@@ -222,9 +223,9 @@ public final class FaultScene implements AutoCloseable {
             var account = cluster.replication(node);
             if (account.isEmpty()) text.add(node.name() + " is not responding");
             else
-                for (var group : account.get().groups())
-                    text.add(node.name() + " " + group.group() + " " + group.role() + " term " + group.term() + " end "
-                            + group.end() + " safe " + group.safeEnd() + " " + group.trouble());
+                for (var shard : account.get().shards())
+                    text.add(node.name() + " " + shard.brokerName() + " " + shard.role() + " term " + shard.term()
+                            + " end " + shard.end() + " safe " + shard.safeEnd() + " " + shard.trouble());
         }
         return String.join("; ", text);
     }

@@ -36,8 +36,8 @@ final class NodeDiskFaults {
             throws ClusterException, IOException, InterruptedException {
         if (kind != FaultKind.ROT_LIVE) stage.process(node).kill();
         boolean isFlipped = false;
-        for (var group : NodeLogFiles.groups(node)) {
-            var segments = NodeLogFiles.segments(group);
+        for (var shard : NodeLogFiles.shards(node)) {
+            var segments = NodeLogFiles.segments(shard);
             boolean isNew = kind == FaultKind.ROT_NEW && !segments.isEmpty();
             if (isNew) flip(stage, node, segments.getLast(), List.of(2));
             else if (segments.size() > 1)
@@ -52,8 +52,8 @@ final class NodeDiskFaults {
         long used = NodeLogFiles.usedBytes(file);
         for (int part : parts) {
             NodeLogFiles.flip(file, used / part);
-            stage.tell(node.name() + ": bit flipped in " + node.data().relativize(file) + " at " + used / part + " of "
-                    + used);
+            stage.report(node.name() + ": bit flipped in " + node.data().relativize(file) + " at " + used / part
+                    + " of " + used);
         }
     }
 
@@ -68,14 +68,14 @@ final class NodeDiskFaults {
             throws ClusterException, IOException, InterruptedException {
         stage.process(node).kill();
         boolean isDeleted = false;
-        for (var group : NodeLogFiles.groups(node)) {
-            var segments = NodeLogFiles.segments(group);
+        for (var shard : NodeLogFiles.shards(node)) {
+            var segments = NodeLogFiles.segments(shard);
             var files = kind == FaultKind.DELETE_INDEX
-                    ? DERIVED.stream().map(group::resolve).filter(Files::exists).toList()
+                    ? DERIVED.stream().map(shard::resolve).filter(Files::exists).toList()
                     : segments.subList(0, segments.size() < 2 ? 0 : 1);
             for (var file : files) {
                 ClusterDirectory.deleteTree(file);
-                stage.tell(node.name() + ": " + node.data().relativize(file) + " deleted");
+                stage.report(node.name() + ": " + node.data().relativize(file) + " deleted");
                 isDeleted = true;
             }
         }
@@ -148,7 +148,7 @@ final class NodeDiskFaults {
     static Injection fill(FaultScene stage, NodePlan node) throws ClusterException, IOException, InterruptedException {
         var volume = moveToOwnVolume(stage, node, () -> {});
         volume.fill();
-        stage.tell(node.name() + ": its disk is full");
+        stage.report(node.name() + ": its disk is full");
         return new Injection(() -> stage.countInLog(node, "No space left") > 0, () -> {
             volume.empty();
             stage.start(node);
@@ -169,7 +169,7 @@ final class NodeDiskFaults {
             isFrozen.set(false);
         };
         moveToOwnVolume(stage, node, thaw);
-        for (var group : led) giveBack(stage, node, group);
+        for (var cgroup : led) giveBack(stage, node, cgroup);
         var leads = leaders.ledBy(List.of(node)).keySet();
         // Set first, so that an exit of this process in between does not leave the file system frozen.
         isFrozen.set(true);
@@ -179,7 +179,7 @@ final class NodeDiskFaults {
             isFrozen.set(false);
             throw e;
         }
-        stage.tell(node.name() + ": its file system is frozen; it is the leader of " + leads);
+        stage.report(node.name() + ": its file system is frozen; it is the leader of " + leads);
         return new Injection(() -> stage.countInLog(node, "event loop blocked") > 0, () -> {
             thaw.run();
             stage.start(node);
@@ -187,16 +187,16 @@ final class NodeDiskFaults {
     }
 
     /// What it led before it was restarted is to hang with it.
-    private static void giveBack(FaultScene stage, NodePlan node, String group)
+    private static void giveBack(FaultScene stage, NodePlan node, String cgroup)
             throws IOException, InterruptedException {
         if (!stage.cluster().plan().mode().electsLeaders()) return;
         var leader =
-                stage.cluster().leaders().of(group).map(Leaders.Leader::node).orElse(node);
+                stage.cluster().leaders().of(cgroup).map(Leaders.Leader::node).orElse(node);
         if (leader.equals(node)) return;
         try {
-            stage.cluster().http().transfer(leader, group, node.name(), TRANSFERS_WITHIN);
-        } catch (NodeApiClient.Refused e) {
-            stage.tell(group + " was not transferred back to " + node.name() + ": " + e.detail());
+            stage.cluster().http().transfer(leader, cgroup, node.name(), TRANSFERS_WITHIN);
+        } catch (NodeApiClient.Rejected e) {
+            stage.report(cgroup + " was not transferred back to " + node.name() + ": " + e.detail());
         }
     }
 }

@@ -120,7 +120,7 @@ final class ProcessFaults {
     /// The kernel's own quota where cgroup v1 has a `cpu` controller that may be written, else signals.
     static Injection quota(FaultScene stage, List<NodePlan> nodes) throws IOException {
         boolean isKernels = Prerequisite.CPU_CONTROLLER.isMet();
-        stage.tell("the quota is " + (isKernels ? "a control group's" : "enforced by signals"));
+        stage.report("the quota is " + (isKernels ? "a control group's" : "enforced by signals"));
         var limits = new ArrayList<Injection>();
         for (var node : nodes) limits.add(isKernels ? throttle(stage, node) : starve(stage, node, QUOTA_MILLIS));
         return new Injection(
@@ -135,8 +135,8 @@ final class ProcessFaults {
 
     private static Injection throttle(FaultScene stage, NodePlan node) throws IOException {
         var limits = Map.of("cpu.cfs_period_us", 100_000L, "cpu.cfs_quota_us", QUOTA_MILLIS * 1_000L);
-        Predicate<String> tellsOfIt = line -> line.startsWith("nr_throttled ") && !line.endsWith(" 0");
-        return new ControlGroup(stage, node, Prerequisite.CPU_GROUPS).limit(limits, "cpu.stat", tellsOfIt);
+        Predicate<String> showsIt = line -> line.startsWith("nr_throttled ") && !line.endsWith(" 0");
+        return new ControlGroup(stage, node, Prerequisite.CPU_GROUPS).limit(limits, "cpu.stat", showsIt);
     }
 
     /// A node runs short of memory: it is put into a control group whose limit counts what it takes from then
@@ -154,7 +154,7 @@ final class ProcessFaults {
         }
 
         /// The fault has had an effect once a line of that file shows it.
-        Injection limit(Map<String, Long> limits, String file, Predicate<String> tellsOfIt) throws IOException {
+        Injection limit(Map<String, Long> limits, String file, Predicate<String> showsIt) throws IOException {
             stage.leave(this::free);
             Files.createDirectories(own());
             for (var limit : limits.entrySet())
@@ -162,7 +162,7 @@ final class ProcessFaults {
                         own().resolve(limit.getKey()), limit.getValue().toString());
             move(own());
             return new Injection(
-                    () -> Files.readAllLines(own().resolve(file)).stream().anyMatch(tellsOfIt), () -> {
+                    () -> Files.readAllLines(own().resolve(file)).stream().anyMatch(showsIt), () -> {
                         free();
                         stage.start(node);
                     });

@@ -100,8 +100,9 @@ public final class SmallVolume {
     public void move() throws IOException, InterruptedException {
         long bytes = allocated();
         if (bytes > maximumBytes)
-            throw new IOException(
-                    directory + " holds " + bytes + " bytes, but at most " + maximumBytes + " can be moved to a small disk: choose a node with less data," + " or discard all data with ./trijet up --fresh");
+            throw new IOException(directory + " holds " + bytes + " bytes, but at most " + maximumBytes
+                    + " can be moved to a small disk: choose a node with less data,"
+                    + " or discard all data with ./trijet up --fresh");
         try {
             make(bytes + bytes / 8 + ROOM_BYTES);
             Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);
@@ -110,7 +111,7 @@ public final class SmallVolume {
             ShortProcess.require("cp", "-a", aside + "/.", directory.toString());
             ShortProcess.require("sync", "-f", directory.toString());
             Files.move(unfinished, image, StandardCopyOption.ATOMIC_MOVE);
-            forceNames();
+            fsyncNames();
         } catch (IOException e) {
             try {
                 restore();
@@ -131,7 +132,8 @@ public final class SmallVolume {
     private void make(long bytes) throws IOException, InterruptedException {
         long free = Files.getFileStore(beside).getUsableSpace();
         if (free < 2 * bytes)
-            throw new IOException("a small disk needs " + ((2 * bytes) >> 20) + " MiB in " + beside + ", but only " + (free >> 20) + " MiB are free");
+            throw new IOException("a small disk needs " + ((2 * bytes) >> 20) + " MiB in " + beside + ", but only "
+                    + (free >> 20) + " MiB are free");
         try (var file = FileChannel.open(
                 unfinished,
                 StandardOpenOption.CREATE,
@@ -185,20 +187,20 @@ public final class SmallVolume {
         try {
             ShortProcess.require("cp", "-a", directory.toString(), back.toString());
             ShortProcess.require("sync", "-f", back.toString());
-            forceNames();
+            fsyncNames();
         } catch (IOException e) {
             ShortProcess.require("mount", "-o", "remount,rw", directory.toString());
             throw e;
         }
         Files.delete(image);
-        forceNames();
+        fsyncNames();
     }
 
     private void putBack(Path content) throws IOException, InterruptedException {
         if (isMounted()) patiently("umount", directory.toString());
         ClusterDirectory.deleteTree(directory);
         Files.move(content, directory, StandardCopyOption.ATOMIC_MOVE);
-        forceNames();
+        fsyncNames();
     }
 
     private boolean isMounted() throws IOException {
@@ -210,7 +212,7 @@ public final class SmallVolume {
         Polling.retry(LEAVES_WITHIN, POLL, () -> ShortProcess.require(line));
     }
 
-    private void forceNames() throws IOException {
+    private void fsyncNames() throws IOException {
         for (var place : List.of(beside, directory.toAbsolutePath().getParent())) {
             try (var names = FileChannel.open(place, StandardOpenOption.READ)) {
                 names.force(true);

@@ -67,6 +67,7 @@ record KafkaPlan(Path directory, int firstPort, int partitions) {
 
     /// In words, with all that one must know to compare it.
     String describe() {
-        return PeerProduct.KAFKA.title() + ", " + NODES + " KRaft nodes, replication factor " + NODES + ", min.insync.replicas=2, acks=all (in the memory of two nodes: Kafka does not fsync)";
+        return PeerProduct.KAFKA.title() + ", " + NODES + " KRaft nodes, replication factor " + NODES
+                + ", min.insync.replicas=2, acks=all (in the memory of two nodes: Kafka does not fsync)";
     }
 }

@@ -56,8 +56,8 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
                     "set XDG_CACHE_HOME to use another directory",
                     e);
         }
-        return find().orElseThrow(
-                        () -> new Failure(ExitCode.INTERNAL, "the files that Maven downloaded are not " + product.title(), ""));
+        return find().orElseThrow(() ->
+                new Failure(ExitCode.INTERNAL, "the files that Maven downloaded are not " + product.title(), ""));
     }
 
     private void copy(Path part) throws IOException, Failure, InterruptedException {

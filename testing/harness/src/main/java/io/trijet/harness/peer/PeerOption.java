@@ -14,7 +14,9 @@ public final class PeerOption {
             names = "--peer",
             paramLabel = "PRODUCT",
             description = {
-                "rocketmq: measure Apache RocketMQ in the equivalent mode instead;" + " with --compare, alternate its runs with Trijet's and report the ratios." + " kafka: measure three Apache Kafka nodes, which have only one mode.",
+                "rocketmq: measure Apache RocketMQ in the equivalent mode instead;"
+                        + " with --compare, alternate its runs with Trijet's and report the ratios."
+                        + " kafka: measure three Apache Kafka nodes, which have only one mode.",
                 "(downloaded once through Maven into ~/.cache/trijet, about 102 and 40 MB)"
             })
     private Optional<String> word = Optional.empty();
@@ -51,7 +53,8 @@ public final class PeerOption {
         var jars = PeerJars.ofThisUser(product);
         var found = jars.find();
         if (found.isPresent()) return found.get();
-        output.tell("downloading " + product.title() + " through Maven into " + jars.directory() + " (once, about " + product.megabytes() + " MB) ...");
+        output.report("downloading " + product.title() + " through Maven into " + jars.directory() + " (once, about "
+                + product.megabytes() + " MB) ...");
         return jars.fetch();
     }
 }

@@ -52,7 +52,8 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
 
     public RocketMqPlan {
         if (isProxied && mode != ClusterMode.SINGLE)
-            throw new IllegalArgumentException("RocketMQ's proxy embeds a single broker, which corresponds to mode single");
+            throw new IllegalArgumentException(
+                    "RocketMQ's proxy embeds a single broker, which corresponds to mode single");
     }
 
     /// One broker process. The first is the master where masters are appointed.
@@ -193,7 +194,8 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
 
     /// What it is and runs on, in words.
     public static String software() {
-        return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES + "m for each broker; its name server is a separate process, not included in the CPU figures";
+        return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES
+                + "m for each broker; its name server is a separate process, not included in the CPU figures";
     }
 
     /// In words, with all that one must know to compare it.

@@ -28,11 +28,10 @@ public final class Polling {
 
     /// The first answer that is wanted, or else the last one within that time.
     public static <T, E extends Exception> T ask(
-            Duration within, Duration pause, Call<T, E> question, Predicate<T> isWanted)
-            throws E, InterruptedException {
+            Duration within, Duration pause, Call<T, E> query, Predicate<T> isWanted) throws E, InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
         while (true) {
-            var answer = question.run();
+            var answer = query.run();
             if (isWanted.test(answer) || System.nanoTime() - deadline > 0) return answer;
             Thread.sleep(pause);
         }

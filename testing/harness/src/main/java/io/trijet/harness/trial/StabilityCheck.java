@@ -17,7 +17,7 @@ record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
 
     /// Lets `time` pass, and says what was wrong meanwhile. `runLog` gets the figures.
     List<String> judge(Duration time, RunLog runLog) throws InterruptedException {
-        long refusedBefore = producers.failedCount();
+        long rejectedBefore = producers.failedCount();
         long began = opened();
         Thread.sleep(FINDS_OUT);
         long opened = opened();
@@ -25,14 +25,14 @@ record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
         Thread.sleep(time.minus(FINDS_OUT));
         long changes = opened() - opened;
         double minutes = (System.nanoTime() - from) / (double) TimeUnit.MINUTES.toNanos(1);
-        long refused = producers.failedCount() - refusedBefore;
+        long rejected = producers.failedCount() - rejectedBefore;
         runLog.note(String.format(
                 "new terms: %d in the first minute, %d in the following %.1f minutes; sends not acknowledged: %d",
-                opened - began, changes, minutes, refused));
+                opened - began, changes, minutes, rejected));
         var wrong = new ArrayList<String>();
         if (changes > Math.ceil(CHANGES_PER_MINUTE * minutes))
             wrong.add(changes + " new terms in the " + Math.round(minutes * 60) + " s after the first minute");
-        if (refused > 0) wrong.add(refused + " sends were not acknowledged");
+        if (rejected > 0) wrong.add(rejected + " sends were not acknowledged");
         return wrong;
     }
 

@@ -11,8 +11,8 @@ import io.trijet.harness.cluster.RestartableNodes;
 import io.trijet.harness.cluster.ShortProcess;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.fault.FaultKind;
 import io.trijet.harness.fault.FaultScene;
 import io.trijet.harness.fault.FaultTarget;
@@ -45,8 +45,8 @@ public final class Trial {
     private final FaultScene scene;
     private final RunLog log;
     private final TopicWorkload newTopics;
-    private final List<Fault> injected = new ArrayList<>();
-    private final List<Fault> active = new ArrayList<>();
+    private final List<InjectedFault> injected = new ArrayList<>();
+    private final List<InjectedFault> active = new ArrayList<>();
     private Optional<SendingApplication> load = Optional.empty();
 
     /// The cluster of a trial. `isRelayed`: its members talk through relays, which faults of links need. Relays run in
@@ -74,9 +74,9 @@ public final class Trial {
     public static <T> T run(Setup setup, Consumer<String> progress, Act<T> act) throws Failure, InterruptedException {
         var relays = new Relays();
         var ways = setup.isRelayed() ? relays : PeerAddresses.direct();
-        var wish = new TemporaryCluster.Wish(setup.shape(), setup.directory(), ways, setup.settings());
+        var options = new TemporaryCluster.Options(setup.shape(), setup.directory(), ways, setup.settings());
         try (relays;
-                var cluster = TemporaryCluster.start(wish, setup.command())) {
+                var cluster = TemporaryCluster.start(options, setup.command())) {
             var log = new RunLog(progress);
             try (var scene = new FaultScene(cluster, relays, log::note)) {
                 return act.play(new Trial(scene, log));
@@ -175,7 +175,7 @@ public final class Trial {
     }
 
     private void inject(FaultKind kind, FaultTarget target) throws ClusterException, IOException, InterruptedException {
-        var nodes = scene.pick(target, load.map(SendingApplication::byGroup).orElse(Map.of()));
+        var nodes = scene.pick(target, load.map(SendingApplication::byShard).orElse(Map.of()));
         if (kind.mayEndNode()) scene.allowToEnd(nodes);
         // Without a majority every shard stops, regardless of its leader.
         var led = cluster().leaders().ledBy(target == FaultTarget.LARGER_ZONE ? plan().nodes() : nodes);
@@ -185,7 +185,7 @@ public final class Trial {
         long began = System.nanoTime();
         var injection = Injection.inject(scene, kind, nodes);
         // SIGSTOP is sent by a process of its own, which takes a while to start.
-        var fault = new Fault(
+        var fault = new InjectedFault(
                 what,
                 nodes,
                 led,
@@ -223,21 +223,21 @@ public final class Trial {
     }
 
     /// The fault that was injected last.
-    public Fault last() {
+    public InjectedFault last() {
         return injected.getLast();
     }
 
-    public List<Fault> faults() {
+    public List<InjectedFault> faults() {
         return List.copyOf(injected);
     }
 
     // ---- Judge
 
     /// Heals everything, and looks for the acknowledged messages on every replica.
-    public Proof prove(String topic, List<Acknowledged> acknowledged)
+    public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
             throws ClusterException, IOException, InterruptedException {
         play("heal, settle");
         for (var node : plan().nodes()) cluster().awaitReady(node);
-        return Proof.of(plan(), cluster().http(), topic, acknowledged);
+        return VerificationResult.of(plan(), cluster().http(), topic, acknowledged);
     }
 }

@@ -139,7 +139,7 @@ public final class ConsumingApplication implements AutoCloseable {
     }
 
     /// How many it was given, for people.
-    public String told() {
+    public String reported() {
         return subscription.group() + " was given " + deliveries.size();
     }
 

@@ -33,16 +33,17 @@ public final class LeaderProbes implements AutoCloseable {
     }
 
     /// `live`: the addresses of the nodes that are asked.
-    public static LeaderProbes start(String topic, Collection<String> groups, List<String> live) {
+    public static LeaderProbes start(String topic, Collection<String> brokerNames, List<String> live) {
         var probes = new LeaderProbes(topic);
-        for (var group : groups) for (var node : live) probes.threads.execute(() -> probes.run(group, node));
+        for (var brokerName : brokerNames)
+            for (var node : live) probes.threads.execute(() -> probes.run(brokerName, node));
         return probes;
     }
 
-    private void run(String group, String node) {
+    private void run(String brokerName, String node) {
         try {
-            while (!isClosed && !firstNanos.containsKey(group)) {
-                if (isTaken(group, node)) firstNanos.putIfAbsent(group, System.nanoTime());
+            while (!isClosed && !firstNanos.containsKey(brokerName)) {
+                if (isTaken(brokerName, node)) firstNanos.putIfAbsent(brokerName, System.nanoTime());
                 else Thread.sleep(PAUSE);
             }
         } catch (InterruptedException e) {
@@ -50,9 +51,9 @@ public final class LeaderProbes implements AutoCloseable {
         }
     }
 
-    private boolean isTaken(String group, String node) {
+    private boolean isTaken(String brokerName, String node) {
         try {
-            var answer = new PlainSend(topic, group, PATIENCE).to(node, BODY);
+            var answer = new PlainSend(topic, brokerName, PATIENCE).to(node, BODY);
             return answer.code() == ResponseCode.SUCCESS;
         } catch (IOException e) {
             return false;
@@ -60,8 +61,8 @@ public final class LeaderProbes implements AutoCloseable {
     }
 
     /// When a live node first acknowledged for the group; empty if none has yet.
-    public Optional<Long> firstNanos(String group) {
-        return Optional.ofNullable(firstNanos.get(group));
+    public Optional<Long> firstNanos(String brokerName) {
+        return Optional.ofNullable(firstNanos.get(brokerName));
     }
 
     @Override

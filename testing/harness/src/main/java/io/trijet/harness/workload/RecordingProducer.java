@@ -112,7 +112,7 @@ public final class RecordingProducer implements AutoCloseable {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) { // The client declares and throws anything.
-            var outcome = attempts.areAllRefused() ? AckStatus.FAILED : AckStatus.UNKNOWN;
+            var outcome = attempts.areAllRejected() ? AckStatus.FAILED : AckStatus.UNKNOWN;
             var why = String.valueOf(e.getMessage())
                     .lines()
                     .findFirst()
@@ -155,7 +155,7 @@ public final class RecordingProducer implements AutoCloseable {
         }
 
         /// After a failed send: true if no attempt can have stored the message.
-        boolean areAllRefused() {
+        boolean areAllRejected() {
             var tally = current.get();
             return tally.begun == tally.ended && !tally.mayHaveStored;
         }
@@ -175,10 +175,10 @@ public final class RecordingProducer implements AutoCloseable {
             var tally = current.get();
             tally.ended++;
             var exception = context.getException();
-            boolean isRefusal = exception instanceof MQBrokerException
+            boolean isRejection = exception instanceof MQBrokerException
                     || exception instanceof RemotingConnectException
                     || exception instanceof RemotingTooMuchRequestException;
-            if (!isRefusal) tally.mayHaveStored = true;
+            if (!isRejection) tally.mayHaveStored = true;
         }
     }
 }

@@ -161,14 +161,14 @@ public final class SendingApplication implements AutoCloseable {
     }
 
     /// How many each group acknowledged.
-    public Map<String, Long> byGroup() {
+    public Map<String, Long> byShard() {
         var counts = new HashMap<String, Long>();
         for (var one : sent) one.place().ifPresent(at -> counts.merge(at.queue().broker(), 1L, Long::sum));
         return counts;
     }
 
     /// How it goes, for people.
-    public String told() {
+    public String reported() {
         return acknowledgedCount() + " sends acknowledged, " + failedCount() + " not"
                 + failed().reduce((_, last) -> last)
                         .map(last -> ", the last: " + last.why())

@@ -20,7 +20,7 @@ final class DeliveriesTest {
     @Test
     void every_acknowledged_message_is_met_by_its_delivery_once() throws Exception {
         try (var broker = new FakeBroker(send -> send % 10 == 0 ? 2 : 0);
-                var deliveries = Deliveries.begin(admin(broker), "T", FakeBroker.QUEUES);
+                var deliveries = DeliveryTimes.begin(admin(broker), "T", FakeBroker.QUEUES);
                 var load = new LeanLoad(admin(broker))) {
             var tally = new Tally(Optional.of(deliveries));
             load.run(new LoadPlan("T", 1_000, 10, 1, 8, 0), tally);
@@ -38,7 +38,7 @@ final class DeliveriesTest {
     @Test
     void what_nobody_delivers_is_under_way() throws Exception {
         try (var broker = new FakeBroker(send -> 0);
-                var deliveries = Deliveries.begin(admin(broker), "T", 1)) {
+                var deliveries = DeliveryTimes.begin(admin(broker), "T", 1)) {
             deliveries.acknowledged("broker-a", 0, 7, 3);
             assertThat(deliveries.underWay()).isEqualTo(3);
         }

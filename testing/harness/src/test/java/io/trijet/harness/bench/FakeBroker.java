@@ -104,9 +104,9 @@ final class FakeBroker implements AutoCloseable {
             case CatalogRequest.DescribeCluster _ -> Optional.of(FrameCodec.encodeResponse(frame, cluster()));
             case Request.Send send -> answerSend(frame, send);
             case ConsumerRequest.MaxOffset end ->
-                Optional.of(FrameCodec.encodeResponse(frame, told("offset", ends.get(end.queueId()))));
+                Optional.of(FrameCodec.encodeResponse(frame, reported("offset", ends.get(end.queueId()))));
             case Request.Pull pull -> Optional.of(FrameCodec.encodeResponse(frame, pull(pull)));
-            default -> Optional.of(FrameCodec.encodeResponse(frame, Response.refuse(3, "unknown")));
+            default -> Optional.of(FrameCodec.encodeResponse(frame, Response.reject(3, "unknown")));
         };
     }
 
@@ -146,13 +146,13 @@ final class FakeBroker implements AutoCloseable {
         try {
             long left = PATIENCE.toNanos();
             while (ends.get(pull.queueId()) <= pull.queueOffset() && left > 0) left = arrived.awaitNanos(left);
-            return told("nextBeginOffset", ends.get(pull.queueId()));
+            return reported("nextBeginOffset", ends.get(pull.queueId()));
         } finally {
             lock.unlock();
         }
     }
 
-    private static Response told(String field, long value) {
+    private static Response reported(String field, long value) {
         return new Response(0, null, Fields.of(field, Long.toString(value)), Response.NO_BODY);
     }
 

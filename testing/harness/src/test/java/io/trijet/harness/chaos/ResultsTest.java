@@ -33,7 +33,7 @@ final class ResultsTest {
             20,
             new Sends(100, 2, 1),
             new ChaosResult.Deferred(4, 2, 7),
-            List.of(new ChaosResult.Refusal("failed: CODE: # DESC: <busy>", 2)),
+            List.of(new ChaosResult.Rejection("failed: CODE: # DESC: <busy>", 2)),
             Map.of("lost", 3L, "gaps", 1L),
             Map.of("lost", List.of("n0 <id>")),
             4,
@@ -110,22 +110,22 @@ final class ResultsTest {
 
     @Test
     void what_the_client_said_is_counted_without_its_numbers() {
-        var sent = List.of(ok("a", 0), refused("busy for 30 ms"), refused("not here"), refused("busy for 7 ms"));
+        var sent = List.of(ok("a", 0), rejected("busy for 30 ms"), rejected("not here"), rejected("busy for 7 ms"));
 
-        assertThat(RunJudgement.refusals(sent))
+        assertThat(RunJudgement.rejections(sent))
                 .containsExactly(
-                        new ChaosResult.Refusal("failed: busy for # ms", 2),
-                        new ChaosResult.Refusal("failed: not here", 1));
+                        new ChaosResult.Rejection("failed: busy for # ms", 2),
+                        new ChaosResult.Rejection("failed: not here", 1));
     }
 
-    private static SentMessage refused(String why) {
+    private static SentMessage rejected(String why) {
         return new SentMessage(
                 new SentMessageId("00112233aabb", 0, 0), AckStatus.FAILED, Optional.empty(), "", 3, 0, 1, why);
     }
 
     @Test
     void consumers_are_silent_for_as_long_as_something_acknowledged_waits_for_one_of_their_groups() {
-        var sent = List.of(ok("a", 0), ok("a", 400), ok("b", 500), refused("busy"));
+        var sent = List.of(ok("a", 0), ok("a", 400), ok("b", 500), rejected("busy"));
         var given = List.of(
                 given("one", sent.get(0), 10),
                 given("two", sent.get(0), 20),
@@ -159,7 +159,7 @@ final class ResultsTest {
         var sent = List.of(ok("a", 0), ok("b", 400), ok("a", 1_000));
 
         assertThat(OutageTimes.longestMillis(sent)).isEqualTo(600);
-        assertThat(OutageTimes.longestOfAnyGroup(sent)).isEqualTo(1_000);
+        assertThat(OutageTimes.longestOfAnyShard(sent)).isEqualTo(1_000);
     }
 
     @Test

@@ -27,7 +27,7 @@ final class ClusterDirectoryTest {
 
     private ClusterPlan plan(ClusterMode mode, int nodes) {
         return ClusterPlan.of(
-                new ClusterShape(mode, nodes, mode.defaultGroups(), ClusterPlan.Flush.SYNC),
+                new ClusterShape(mode, nodes, mode.defaultShards(), ClusterPlan.Flush.SYNC),
                 data(),
                 PortPlan.standard());
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ClusterPlanTest {
     private static ClusterPlan plan(ClusterMode mode, int nodes, PortPlan ports) {
         return ClusterPlan.of(
-                new ClusterShape(mode, nodes, mode.defaultGroups(), ClusterPlan.Flush.SYNC), Path.of("data"), ports);
+                new ClusterShape(mode, nodes, mode.defaultShards(), ClusterPlan.Flush.SYNC), Path.of("data"), ports);
     }
 
     @Test
@@ -30,10 +30,10 @@ final class ClusterPlanTest {
     @Test
     void each_group_of_each_node_has_a_port_for_clients() {
         var standard = plan(ClusterMode.RAFT, 3, PortPlan.standard());
-        assertThat(standard.nodes().get(1).groups()).containsExactly(10921, 11021, 11121);
+        assertThat(standard.nodes().get(1).shards()).containsExactly(10921, 11021, 11121);
         var block = plan(ClusterMode.RAFT, 3, PortPlan.startingAt(20_000));
         assertThat(block.nodes())
-                .extracting(NodePlan::groups)
+                .extracting(NodePlan::shards)
                 .containsExactly(
                         List.of(20_032, 20_033, 20_036),
                         List.of(20_037, 20_040, 20_041),
@@ -52,14 +52,14 @@ final class ClusterPlanTest {
     @Test
     void no_two_ports_of_the_largest_plan_are_the_same_and_a_block_holds_them() {
         var largest = new ClusterShape(
-                ClusterMode.RAFT, ClusterPlan.MAXIMUM_NODES, ClusterShape.MAXIMUM_GROUPS, ClusterPlan.Flush.SYNC);
+                ClusterMode.RAFT, ClusterPlan.MAXIMUM_NODES, ClusterShape.MAXIMUM_SHARDS, ClusterPlan.Flush.SYNC);
         for (var ports : new PortPlan[] {PortPlan.standard(), PortPlan.startingAt(20_000)}) {
             var seen = new HashSet<Integer>();
             seen.add(ports.lab());
             for (var node : ClusterPlan.of(largest, Path.of("data"), ports).nodes()) {
                 for (int port : node.ports().keySet())
                     assertThat(seen.add(port)).as("port " + port).isTrue();
-                for (int port : node.groups())
+                for (int port : node.shards())
                     assertThat(seen.add(port - 2)).as("VIP channel of " + port).isTrue();
             }
             if (ports.lab() == 20_000) assertThat(seen).allMatch(port -> port < 20_000 + PortBlock.SIZE - 1);
@@ -88,14 +88,14 @@ final class ClusterPlanTest {
 
     @Test
     void only_a_raft_cluster_has_several_groups_and_not_too_many() {
-        assertThat(ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC).groupNames())
+        assertThat(ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC).brokerNames())
                 .startsWith("broker-a")
-                .hasSize(ClusterMode.RAFT.defaultGroups());
-        assertThat(ClusterMode.RAFT.requireGroups(ClusterShape.MAXIMUM_GROUPS)).isEqualTo(ClusterShape.MAXIMUM_GROUPS);
+                .hasSize(ClusterMode.RAFT.defaultShards());
+        assertThat(ClusterMode.RAFT.requireShards(ClusterShape.MAXIMUM_SHARDS)).isEqualTo(ClusterShape.MAXIMUM_SHARDS);
         for (var mode : ClusterMode.values()) {
-            int most = mode == ClusterMode.RAFT ? ClusterShape.MAXIMUM_GROUPS : 1;
-            for (int count : new int[] {0, most + 1}) {
-                assertThatThrownBy(() -> mode.requireGroups(count))
+            int max = mode == ClusterMode.RAFT ? ClusterShape.MAXIMUM_SHARDS : 1;
+            for (int count : new int[] {0, max + 1}) {
+                assertThatThrownBy(() -> mode.requireShards(count))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("mode " + mode.word() + " has ");
             }

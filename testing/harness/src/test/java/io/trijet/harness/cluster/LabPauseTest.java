@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 /// Pause of a stand-in that answers as a lab does: a line, then white space until nobody reads it.
 @Timeout(60)
 final class LabPauseTest {
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final CountDownLatch asked = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private HttpServer server;
@@ -77,8 +77,8 @@ final class LabPauseTest {
 
     @Test
     void nodes_stand_still_until_the_command_is_done_which_is_said_in_one_line() throws Exception {
-        try (var _ = lab("--url", url()).hold(told::add)) {
-            assertThat(told).containsExactly("your nodes n0, n1 are stopped (--beside-lab leaves them alone)");
+        try (var _ = lab("--url", url()).hold(reported::add)) {
+            assertThat(reported).containsExactly("your nodes n0, n1 are stopped (--beside-lab leaves them alone)");
             assertThat(released.getCount()).isEqualTo(1);
         }
         assertThat(released.await(30, TimeUnit.SECONDS)).isTrue();
@@ -86,17 +86,17 @@ final class LabPauseTest {
 
     @Test
     void a_lab_is_left_alone_where_that_is_wanted() throws Exception {
-        lab("--url", url(), "--beside-lab").hold(told::add).close();
-        assertThat(told).isEmpty();
+        lab("--url", url(), "--beside-lab").hold(reported::add).close();
+        assertThat(reported).isEmpty();
         assertThat(asked.getCount()).isEqualTo(1);
     }
 
     @Test
     void a_lab_that_refuses_goes_on_and_where_there_is_none_nothing_is_said() throws Exception {
-        lab("--url", url() + "/elsewhere").hold(told::add).close();
-        assertThat(told).singleElement().asString().contains("goes on beside this");
+        lab("--url", url() + "/elsewhere").hold(reported::add).close();
+        assertThat(reported).singleElement().asString().contains("goes on beside this");
         server.stop(0);
-        lab("--url", url()).hold(told::add).close();
-        assertThat(told).hasSize(1);
+        lab("--url", url()).hold(reported::add).close();
+        assertThat(reported).hasSize(1);
     }
 }

@@ -14,7 +14,7 @@ final class NodeFileTest {
                 Path.of("/tmp/x"),
                 PortPlan.startingAt(20_000));
         var keys = new ClusterDirectory.Keys("id", Path.of("/tmp/x/secret"));
-        return NodeFile.text(plan, plan.nodes().getFirst(), "n0@127.0.0.1:1", keys, own);
+        return NodeConfigFile.text(plan, plan.nodes().getFirst(), "n0@127.0.0.1:1", keys, own);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.trijet.harness.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.harness.cluster.SwitchTimes.Account;
 import io.trijet.harness.cluster.SwitchTimes.Step;
 import io.trijet.harness.cluster.SwitchTimes.Switch;
@@ -27,8 +27,9 @@ final class SwitchTimesTest {
         }
         return new Account(
                 node,
-                NodeAccount.of(JsonMapper.shared().valueToTree(Map.of("groups", List.of(Map.of("changes", rows)))))
-                        .groups()
+                ReplicationReport.of(
+                                JsonMapper.shared().valueToTree(Map.of("groups", List.of(Map.of("changes", rows)))))
+                        .shards()
                         .getFirst());
     }
 

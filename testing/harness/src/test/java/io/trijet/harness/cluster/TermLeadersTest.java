@@ -3,19 +3,19 @@ package io.trijet.harness.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 final class TermLeadersTest {
     private final TermLeaders leaders = new TermLeaders();
 
-    private static GroupAccount row(String group, String role, long term, String changes) {
-        return NodeAccount.of(JsonMapper.shared()
-                        .readTree("{\"groups\":[{\"group\":\"" + group + "\",\"role\":\"" + role + "\",\"term\":" + term
-                                + ",\"changes\":[" + changes + "]}]}"))
-                .groups()
+    private static ShardReport row(String brokerName, String role, long term, String changes) {
+        return ReplicationReport.of(JsonMapper.shared()
+                        .readTree("{\"groups\":[{\"group\":\"" + brokerName + "\",\"role\":\"" + role + "\",\"term\":"
+                                + term + ",\"changes\":[" + changes + "]}]}"))
+                .shards()
                 .getFirst();
     }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChartTest {
     @ParameterizedTest
     @CsvSource({"7678, 2000", "5, 1", "8.3, 2", "375, 100", "0.9, 0.2", "10000, 2000"})
-    void marks_stand_at_round_numbers_at_most_five_of_them(double most, double step) {
-        assertThat(Chart.step(most)).isCloseTo(step, within(1e-9));
+    void marks_stand_at_round_numbers_at_most_five_of_them(double max, double step) {
+        assertThat(Chart.step(max)).isCloseTo(step, within(1e-9));
     }
 
     @Test

@@ -26,7 +26,8 @@ final class ComparisonTableTest {
     void what_was_not_tried_says_so() {
         var fast = Results.speedOnly("async");
         assertThat(cells("write TPS", fast)).containsExactly("12,346");
-        for (var title : List.of("lost", "failover", "switch time", "split brain tried", "lost when the disk fails too"))
+        for (var title :
+                List.of("lost", "failover", "switch time", "split brain tried", "lost when the disk fails too"))
             assertThat(cells(title, fast)).as(title).containsExactly("not tried");
     }
 

@@ -6,7 +6,7 @@ import io.trijet.harness.bench.BenchReport.Machine;
 import io.trijet.harness.bench.RateSeries.Point;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.compare.ModeTrial.Mishaps;
-import io.trijet.harness.evidence.Proof;
+import io.trijet.harness.evidence.VerificationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +91,7 @@ final class Results {
                 5,
                 2,
                 "refused",
-                new Proof(lost, 1, 0, true),
+                new VerificationResult(lost, 1, 0, true),
                 switchMillis != null,
                 switchMillis,
                 10_000,

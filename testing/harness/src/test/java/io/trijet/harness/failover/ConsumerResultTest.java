@@ -35,8 +35,8 @@ final class ConsumerResultTest {
         return TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    private static Watch watch(String... groups) {
-        return new Watch(List.of(groups), nanos(1_000), nanos(9_000), true);
+    private static Watch watch(String... brokerNames) {
+        return new Watch(List.of(brokerNames), nanos(1_000), nanos(9_000), true);
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.trijet.harness.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.evidence.Proof;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.failover.TrialResult.ConsumerResult;
-import io.trijet.harness.failover.TrialResult.GroupResult;
+import io.trijet.harness.failover.TrialResult.ShardResult;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +23,9 @@ final class ReportTest {
                 2,
                 "sendDefaultImpl call timeout",
                 gapMillis,
-                List.of(new GroupResult("broker-a", firstAck)),
+                List.of(new ShardResult("broker-a", firstAck)),
                 Map.of("detectMillis", 20L),
-                new Proof(lost, 0, 0, true),
+                new VerificationResult(lost, 0, 0, true),
                 true,
                 new ConsumerResult(gapMillis * 10, gapMillis, true, 1_000, 2, 0),
                 new OtherClients.Result(Map.of("ordered producer", gapMillis * 3), 0),
@@ -42,9 +42,9 @@ final class ReportTest {
                 0,
                 "",
                 trial.longestGapMillis(),
-                trial.groups(),
+                trial.shards(),
                 trial.phases(),
-                new Proof(0, 0, 0, true),
+                new VerificationResult(0, 0, 0, true),
                 true,
                 consumer,
                 OtherClients.Result.NONE,
@@ -74,7 +74,7 @@ final class ReportTest {
     void a_lost_message_or_a_group_that_never_answered_is_not_hidden() {
         var report = report(trial(1, 200, null, 1));
         assertThat(report.summary().sound()).isFalse();
-        assertThat(report.summary().groupsWithoutAck()).isEqualTo(1);
+        assertThat(report.summary().shardsWithoutAck()).isEqualTo(1);
         assertThat(report.summary().medianFirstAckMillis()).isEqualTo(-1);
         assertThat(report.toText()).contains("NOT SOUND");
     }

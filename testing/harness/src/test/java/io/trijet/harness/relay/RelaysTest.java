@@ -44,7 +44,7 @@ final class RelaysTest {
     @Test
     void only_the_member_that_dials_is_sent_through_a_relay() throws Exception {
         var plan = ClusterPlan.of(
-                new ClusterShape(ClusterMode.RAFT, 3, ClusterMode.RAFT.defaultGroups(), ClusterPlan.Flush.SYNC),
+                new ClusterShape(ClusterMode.RAFT, 3, ClusterMode.RAFT.defaultShards(), ClusterPlan.Flush.SYNC),
                 Path.of("data"),
                 PortPlan.standard());
         var n0 = plan.node("n0").orElseThrow();

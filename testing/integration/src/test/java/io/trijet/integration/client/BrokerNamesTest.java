@@ -96,14 +96,14 @@ final class BrokerNamesTest {
 
     @Test
     void a_group_stops_consuming_from_the_broker_that_is_named() throws Exception {
-        String group = Clients.unique("one-broker-group");
-        assertThat(mqadmin("updateSubGroup -c DefaultCluster -g " + group)).contains("success");
+        String brokerName = Clients.unique("one-broker-group");
+        assertThat(mqadmin("updateSubGroup -c DefaultCluster -g " + brokerName)).contains("success");
 
-        assertThat(mqadmin("updateSubGroup -b " + addressOf("broker-c") + " -g " + group + " -s false"))
+        assertThat(mqadmin("updateSubGroup -b " + addressOf("broker-c") + " -g " + brokerName + " -s false"))
                 .contains("success");
 
         var enabled = new ArrayList<String>();
-        for (String line : mqadmin("getConsumerConfig -g " + group).lines().toList())
+        for (String line : mqadmin("getConsumerConfig -g " + brokerName).lines().toList())
             if (line.startsWith("consumeEnable")) enabled.add(line.replaceAll(".*= *", ""));
         assertThat(enabled).containsExactlyInAnyOrder("true", "true", "false");
     }

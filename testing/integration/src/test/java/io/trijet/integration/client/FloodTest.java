@@ -29,20 +29,20 @@ final class FloodTest {
                         .patient()
                         .start();
                 var clients = new Clients(cluster.namesrv())) {
-            var group = cluster.plan().groups().getFirst();
+            var group = cluster.plan().brokerNames().getFirst();
             var topic = Clients.unique("flood");
             cluster.createTopic(topic, 4);
             var producer = clients.producer();
             producer.send(new Message(topic, "before".getBytes(UTF_8)));
             var before = cluster.leader(group);
-            int refused = 0;
+            int rejected = 0;
             for (int i = 0; i < OPENED; i++) {
                 var socket = new Socket(before.node().host(), before.node().broker());
                 sockets.add(socket);
-                if (i >= ALLOWED && isClosed(socket)) refused++;
+                if (i >= ALLOWED && isClosed(socket)) rejected++;
             }
 
-            assertThat(refused).isGreaterThanOrEqualTo(OPENED - ALLOWED);
+            assertThat(rejected).isGreaterThanOrEqualTo(OPENED - ALLOWED);
             for (int i = 0; i < 100; i++)
                 assertThat(producer.send(new Message(topic, "during".getBytes(UTF_8)))
                                 .getSendStatus())

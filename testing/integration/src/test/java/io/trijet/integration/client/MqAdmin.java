@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Each takes up to 3 s to end, in which the official client waits for a thread of its own: several run at once.
 public final class MqAdmin {
     private static final int AT_ONCE = 8;
-    private static final int MOST_REPEATED = 3;
+    private static final int MAX_REPEATED = 3;
     /// Each command names its client by the millisecond in which it begins. Two of one name share a client: the
     /// second is refused, or loses its connections when the first ends.
     private static final List<String> SHARED_CLIENT = List.of("has created already", "connect to  failed");
@@ -54,7 +54,7 @@ public final class MqAdmin {
     /// The same as a user, whose requests `hook` signs.
     static String run(String namesrv, @Nullable RPCHook hook, String command) {
         String printed = once(namesrv, hook, command);
-        for (int i = 0; i < MOST_REPEATED && SHARED_CLIENT.stream().anyMatch(printed::contains); i++)
+        for (int i = 0; i < MAX_REPEATED && SHARED_CLIENT.stream().anyMatch(printed::contains); i++)
             printed = once(namesrv, hook, command);
         return printed;
     }

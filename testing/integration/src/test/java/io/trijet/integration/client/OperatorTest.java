@@ -104,7 +104,7 @@ final class OperatorTest {
         facts.put("exportMetrics -c DefaultCluster -f " + directory, List.of("success"));
         facts.put("statsAll -t " + TOPIC, List.of(GROUP));
         for (int group = 0; group < BROKERS.size(); group++) {
-            String address = node.host() + ":" + node.groups().get(group);
+            String address = node.host() + ":" + node.shards().get(group);
             facts.put("getBrokerConfig -b " + address, List.of(BROKERS.get(group)));
             facts.put("brokerStatus -b " + address, List.of("V5_5_0"));
             facts.put("brokerConsumeStats -b " + address, List.of(TOPIC, BROKERS.get(group)));
@@ -113,7 +113,7 @@ final class OperatorTest {
     }
 
     private static List<String> addresses(NodePlan node) {
-        return node.groups().stream().map(port -> node.host() + ":" + port).toList();
+        return node.shards().stream().map(port -> node.host() + ":" + port).toList();
     }
 
     private void check(NodePlan node) throws Exception {
@@ -176,7 +176,7 @@ final class OperatorTest {
     void one_queue_of_one_broker_is_reset() throws Exception {
         clients.close();
         NodePlan node = cluster.node("n1");
-        String address = node.host() + ":" + node.groups().get(1);
+        String address = node.host() + ":" + node.shards().get(1);
 
         String printed = MqAdmin.run(
                 node.namesrvAddress(),

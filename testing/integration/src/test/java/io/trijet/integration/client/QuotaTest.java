@@ -35,7 +35,7 @@ final class QuotaTest {
     }
 
     /// Why the next message is refused.
-    private Optional<MQBrokerException> refusal(DefaultMQProducer producer, MessageQueue queue) throws Exception {
+    private Optional<MQBrokerException> rejection(DefaultMQProducer producer, MessageQueue queue) throws Exception {
         try {
             producer.send(new Message(topic, large()), queue);
             return Optional.empty();
@@ -54,18 +54,18 @@ final class QuotaTest {
                     .isEqualTo(ExitCode.DONE + "\ntopic:" + topic + ": quota-in-bytes = 1KB/s\n");
             assertThat(quota("list").lines()).anyMatch(line -> line.matches("topic:" + topic + " +- +1KB/s.*"));
             // The node that leads the queue may hear of it a moment later.
-            var refusal = Awaitility.await()
+            var rejection = Awaitility.await()
                     .atMost(TestCluster.PATIENCE)
-                    .until(() -> refusal(producer, queue), Optional::isPresent)
+                    .until(() -> rejection(producer, queue), Optional::isPresent)
                     .orElseThrow();
-            assertThat(refusal.getResponseCode()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-            assertThat(refusal.getErrorMessage())
+            assertThat(rejection.getResponseCode()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+            assertThat(rejection.getErrorMessage())
                     .contains("topic:" + topic + " is above quota-in-bytes = 1KB/s", queue.getBrokerName());
             assertThat(quota("remove --topic " + topic)).startsWith(ExitCode.DONE + "\n");
             assertThat(quota("list")).doesNotContain(topic);
             Awaitility.await()
                     .atMost(TestCluster.PATIENCE)
-                    .until(() -> refusal(producer, queue).isEmpty());
+                    .until(() -> rejection(producer, queue).isEmpty());
         }
     }
 }

@@ -29,7 +29,7 @@ public final class ClusterSetup {
     private boolean hasSparePorts;
 
     ClusterSetup(ClusterMode mode, int nodes) {
-        shape = new ClusterShape(mode, nodes, mode.defaultGroups(), ClusterPlan.Flush.SYNC);
+        shape = new ClusterShape(mode, nodes, mode.defaultShards(), ClusterPlan.Flush.SYNC);
     }
 
     public ClusterSetup brokerNames(int count) {
@@ -83,10 +83,10 @@ public final class ClusterSetup {
 
     /// Formats the nodes, and starts none.
     public TestCluster format() throws Exception {
-        var wish = new TemporaryCluster.Wish(shape, directory, ways, settings, hosts);
+        var options = new TemporaryCluster.Options(shape, directory, ways, settings, hosts);
         var spare =
                 hasSparePorts ? Optional.of(PortPlan.startingAt(TestCluster.freeBlock())) : Optional.<PortPlan>empty();
-        return new TestCluster(TemporaryCluster.formatted(wish, command), spare);
+        return new TestCluster(TemporaryCluster.formatted(options, command), spare);
     }
 
     /// Returns when everyone is in sync, and each broker name is with its preferred leader.

@@ -4,7 +4,7 @@ package io.trijet.integration.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.ChangeAnswers.Promotion;
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
@@ -17,7 +17,7 @@ import io.trijet.harness.cluster.PortPlan;
 import io.trijet.harness.cluster.RestartableNodes;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
-import io.trijet.harness.evidence.Proof;
+import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.protocol.Permission;
@@ -160,14 +160,14 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public Promotion promote(String name, boolean acceptDataLoss) throws Exception {
-        return cluster.http().promote(node(name), plan().firstGroup(), acceptDataLoss, ANSWERS_WITHIN);
+        return cluster.http().promote(node(name), plan().firstBrokerName(), acceptDataLoss, ANSWERS_WITHIN);
     }
 
     /// Everyone is running, in sync and known to all, and the leaders are spread, whatever was done to them.
     public void bringBack() throws ClusterException, InterruptedException {
         cluster.bringBack();
         // After a start one node may lead all: its death would fail a client's sends until the next route poll.
-        for (var group : plan().groups()) plan().preferred(group).ifPresent(node -> awaitLedBy(group, node));
+        for (var group : plan().brokerNames()) plan().preferred(group).ifPresent(node -> awaitLedBy(group, node));
         for (var node : plan().nodes()) awaitAllKnownTo(node.name());
     }
 
@@ -183,11 +183,11 @@ public final class TestCluster implements AutoCloseable {
     /// Its routes name a leader and all members, and the leader waits for a replica where the mode has one.
     private void awaitAllKnownTo(String name) {
         await("the leader and the others to be known to " + name)
-                .until(() -> replications(name).stream().allMatch(group -> {
-                    boolean waits = group.acknowledgement().equals("WHEN_SAFE");
-                    boolean hears = group.replicas().stream()
+                .until(() -> replications(name).stream().allMatch(shard -> {
+                    boolean waits = shard.acknowledgement().equals("WHEN_SAFE");
+                    boolean hears = shard.replicas().stream()
                             .noneMatch(row -> row.state().equals("DOWN"));
-                    return group.leader().isPresent() && (waits || !group.leads()) && hears;
+                    return shard.leader().isPresent() && (waits || !shard.leads()) && hears;
                 }));
     }
 
@@ -223,12 +223,12 @@ public final class TestCluster implements AutoCloseable {
     /// Where clients reach the broker names that the cluster gets later on this node.
     public List<Integer> sparePorts(String name) {
         int number = plan().nodes().indexOf(node(name));
-        return spare.map(ports -> ports.groups(number, ClusterShape.MAXIMUM_GROUPS))
+        return spare.map(ports -> ports.shards(number, ClusterShape.MAXIMUM_SHARDS))
                 .orElse(List.of());
     }
 
     private void writeGroupPorts(NodePlan node) throws IOException {
-        var ports = Stream.concat(node.groups().stream().skip(1), sparePorts(node.name()).stream())
+        var ports = Stream.concat(node.shards().stream().skip(1), sparePorts(node.name()).stream())
                 .map(String::valueOf);
         var line = "group-ports = " + ports.collect(Collectors.joining(","));
         Files.writeString(
@@ -243,14 +243,14 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// Of each broker name, as a node has it.
-    public List<GroupAccount> replications(String name) throws IOException, InterruptedException {
+    public List<ShardReport> replications(String name) throws IOException, InterruptedException {
         return cluster.replication(node(name))
                 .orElseThrow(() -> new IOException(name + " is not responding"))
-                .groups();
+                .shards();
     }
 
     /// The same of the first broker name.
-    public GroupAccount replication(String name) throws IOException, InterruptedException {
+    public ShardReport replication(String name) throws IOException, InterruptedException {
         return replications(name).getFirst();
     }
 
@@ -281,10 +281,10 @@ public final class TestCluster implements AutoCloseable {
         await("replicas to converge").until(() -> {
             var ends = new HashMap<String, Long>();
             for (var name : names)
-                for (var group : replications(name)) {
-                    if (group.role().equals("none")) continue;
-                    long end = ends.computeIfAbsent(group.group(), _ -> group.end());
-                    if (group.end() != end || group.safeEnd() != end) return false;
+                for (var shard : replications(name)) {
+                    if (shard.role().equals("none")) continue;
+                    long end = ends.computeIfAbsent(shard.brokerName(), _ -> shard.end());
+                    if (shard.end() != end || shard.safeEnd() != end) return false;
                 }
             return true;
         });
@@ -309,7 +309,7 @@ public final class TestCluster implements AutoCloseable {
                 ? plan().nodes()
                 : Stream.of(names).map(this::node).toList();
         awaitConverged(nodes.stream().map(NodePlan::name).toArray(String[]::new));
-        var proof = Proof.of(
+        var proof = VerificationResult.of(
                 new ClusterPlan(plan().cluster(), plan().shape(), plan().directory(), nodes),
                 cluster.http(),
                 topic,
@@ -322,7 +322,7 @@ public final class TestCluster implements AutoCloseable {
 
     /// The checksum of one node's log of the first broker name.
     public String checksum(String name, long from, long to) throws Exception {
-        return cluster.http().checksum(node(name), plan().firstGroup(), from, to);
+        return cluster.http().checksum(node(name), plan().firstBrokerName(), from, to);
     }
 
     private static String callingTest() {

@@ -33,11 +33,12 @@ final class ComparisonTest {
 
     private ModeResult compared(ClusterMode mode) throws Exception {
         Programs.useBuild();
-        var trial = new ModeTrial.Wish(
-                new SpeedPass.Wish(MESSAGES, 1_024, 16, false), true, Duration.ofSeconds(2), OptionalInt.of(1_000));
-        var wish = new Comparison.Wish(List.of(mode), ClusterPlan.Flush.SYNC, trial, directory, 1, Optional.empty());
+        var trial = new ModeTrial.Options(
+                new SpeedPass.Options(MESSAGES, 1_024, 16, false), true, Duration.ofSeconds(2), OptionalInt.of(1_000));
+        var options =
+                new Comparison.Options(List.of(mode), ClusterPlan.Flush.SYNC, trial, directory, 1, Optional.empty());
         var nobody = new PrintWriter(Writer.nullWriter());
-        return new Comparison(wish)
+        return new Comparison(options)
                 .run("", CompareOutput.forPeople(nobody))
                 .modes()
                 .getFirst();

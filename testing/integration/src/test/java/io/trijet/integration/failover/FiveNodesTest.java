@@ -27,13 +27,13 @@ final class FiveNodesTest {
             cluster.createTopic(topic, 2);
             var plan = cluster.plan();
             try (var traffic = cluster.send(topic, PACE)) {
-                Sends.awaitFromEach(traffic, plan.groups());
-                var dead = plan.groups().subList(0, 2);
+                Sends.awaitFromEach(traffic, plan.brokerNames());
+                var dead = plan.brokerNames().subList(0, 2);
                 var leaders = new ArrayList<Leaders.Leader>();
-                for (var group : dead) leaders.add(cluster.leader(group));
+                for (var brokerName : dead) leaders.add(cluster.leader(brokerName));
                 for (var leader : leaders) cluster.kill(leader.node().name());
                 for (int i = 0; i < dead.size(); i++) cluster.awaitLeaderAfter(dead.get(i), leaders.get(i));
-                Sends.awaitMore(traffic, plan.groups());
+                Sends.awaitMore(traffic, plan.brokerNames());
                 traffic.stop();
                 cluster.bringBack();
                 cluster.requireSound(topic, traffic.acknowledged());

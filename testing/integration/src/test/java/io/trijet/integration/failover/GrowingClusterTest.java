@@ -3,7 +3,7 @@ package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
@@ -112,7 +112,7 @@ final class GrowingClusterTest {
                 Awaitility.await("a broker name that n1 does not lead")
                         .atMost(TestCluster.PATIENCE)
                         .until(() -> leadsAny(cluster, "n2") || leadsAny(cluster, "n3") || leadsAny(cluster, "n4"));
-                Sends.awaitMore(traffic, cluster.plan().groups());
+                Sends.awaitMore(traffic, cluster.plan().brokerNames());
                 kill(cluster, "n1");
                 Sends.awaitMore(traffic);
                 for (String name : List.of("n0", "n1")) cluster.startAndAwait(name);
@@ -140,7 +140,7 @@ final class GrowingClusterTest {
     }
 
     private static boolean leadsAny(TestCluster cluster, String node) throws Exception {
-        return cluster.replications(node).stream().anyMatch(GroupAccount::leads);
+        return cluster.replications(node).stream().anyMatch(ShardReport::leads);
     }
 
     private static void awaitVoters(TestCluster cluster, String... names) {

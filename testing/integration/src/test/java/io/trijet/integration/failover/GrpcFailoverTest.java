@@ -24,7 +24,7 @@ final class GrpcFailoverTest {
             try (var traffic = GrpcTraffic.start(cluster)) {
                 traffic.awaitMore();
                 for (int i = 0; i < KILLS; i++) {
-                    var leader = cluster.leader(cluster.plan().groups().get(i % GROUPS));
+                    var leader = cluster.leader(cluster.plan().brokerNames().get(i % GROUPS));
                     cluster.kill(leader.node().name());
                     traffic.awaitMore();
                     cluster.bringBack();

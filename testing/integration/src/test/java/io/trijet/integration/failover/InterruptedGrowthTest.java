@@ -3,7 +3,7 @@ package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
@@ -39,7 +39,7 @@ final class InterruptedGrowthTest {
                         commands.submit(() -> cluster.trijet("node", "replace", "n2", "--with", cluster.at("n3")));
                 await("the wish", () -> members(cluster).contains("n3"));
                 // The new node does not run yet, and the old one goes on.
-                Sends.awaitMore(traffic, cluster.plan().groups());
+                Sends.awaitMore(traffic, cluster.plan().brokerNames());
                 kill(cluster, "n0");
                 assertThat(replace.get()).as("it has lost its node").doesNotStartWith("0 ");
                 cluster.startAndAwait("n0");
@@ -48,7 +48,7 @@ final class InterruptedGrowthTest {
                 await(
                         "a part of the log",
                         () -> cluster.replications("n3").stream()
-                                .mapToLong(GroupAccount::end)
+                                .mapToLong(ShardReport::end)
                                 .anyMatch(end -> end > 0));
                 kill(cluster, "n3");
                 Sends.awaitMore(traffic);

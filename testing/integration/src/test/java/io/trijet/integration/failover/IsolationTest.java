@@ -49,14 +49,14 @@ final class IsolationTest {
             var lonely = cluster.leader(GROUP);
             int number = cluster.plan().nodes().indexOf(lonely.node());
             try (var inside = application(hosts, cluster, List.of(lonely.node()))) {
-                Sends.awaitFromEach(inside.traffic(), cluster.plan().groups());
+                Sends.awaitFromEach(inside.traffic(), cluster.plan().brokerNames());
 
                 hosts.cutOff(number);
                 long cutAt = System.nanoTime();
                 long failedBefore = inside.traffic().failedCount();
                 cluster.awaitLeaderAfter(GROUP, lonely);
                 try (var outside = application(hosts, cluster, cluster.plan().others(lonely.node()))) {
-                    Sends.awaitFromEach(outside.traffic(), cluster.plan().groups());
+                    Sends.awaitFromEach(outside.traffic(), cluster.plan().brokerNames());
                     TestCluster.await("the old leader to step down")
                             .until(() ->
                                     !cluster.replication(lonely.node().name()).leads());

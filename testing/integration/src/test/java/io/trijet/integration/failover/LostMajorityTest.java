@@ -40,12 +40,12 @@ final class LostMajorityTest {
                 awaitClosed(broker);
                 awaitClosed(namesrv);
             }
-            for (int port : List.of(left.broker(), left.namesrv())) awaitRefused(port);
+            for (int port : List.of(left.broker(), left.namesrv())) awaitRejected(port);
             assertThat(cluster.get("n2", "/v1/node").path("doors").asString("")).isEqualTo("shut");
             assertThat(cluster.get("n2", "/v1/node").path("shutBecause").asString(""))
                     .contains("no majority: 1 of 3", "n0", "n1");
             assertThatThrownBy(() -> cluster.get("n2", "/health/ready"))
-                    .isInstanceOf(NodeApiClient.Refused.class)
+                    .isInstanceOf(NodeApiClient.Rejected.class)
                     .hasMessageContaining("503")
                     .hasMessageContaining("clients are refused: no majority");
 
@@ -75,15 +75,15 @@ final class LostMajorityTest {
         assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }
 
-    private static void awaitRefused(int port) {
-        Awaitility.await("port " + port + " to be refused").atMost(BOUND).until(() -> isRefused(port));
+    private static void awaitRejected(int port) {
+        Awaitility.await("port " + port + " to be refused").atMost(BOUND).until(() -> isRejected(port));
     }
 
     private static void awaitAccepted(int port) {
-        Awaitility.await("port " + port + " to be open").atMost(BOUND).until(() -> !isRefused(port));
+        Awaitility.await("port " + port + " to be open").atMost(BOUND).until(() -> !isRejected(port));
     }
 
-    private static boolean isRefused(int port) throws IOException {
+    private static boolean isRejected(int port) throws IOException {
         try (Socket socket = connect(port)) {
             return !socket.isConnected();
         } catch (ConnectException e) {

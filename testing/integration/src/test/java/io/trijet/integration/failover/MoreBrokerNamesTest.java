@@ -4,7 +4,7 @@ package io.trijet.integration.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
@@ -74,12 +74,12 @@ final class MoreBrokerNamesTest {
                 Awaitility.await("sends to new broker names")
                         .atMost(USED_WITHIN)
                         .until(() ->
-                                traffic.byGroup().keySet().containsAll(List.of("broker-d", "broker-e", "broker-f")));
+                                traffic.byShard().keySet().containsAll(List.of("broker-d", "broker-e", "broker-f")));
                 requireEvenGrowth(cluster, traffic);
                 for (var node : cluster.plan().nodes())
                     assertThat(cluster.replications(node.name()))
                             .as(node.name())
-                            .anyMatch(GroupAccount::leads);
+                            .anyMatch(ShardReport::leads);
                 requireWholeStatusAt(cluster, "n4");
                 traffic.stop();
                 assertThat(traffic.failedCount()).as(traffic.firstError()).isZero();
@@ -116,7 +116,7 @@ final class MoreBrokerNamesTest {
                     .hasSize(6)
                     .filteredOn(log -> log.end() > 0)
                     .hasSize(4);
-            stored.put(node.name(), logs.stream().mapToLong(GroupAccount::end).sum());
+            stored.put(node.name(), logs.stream().mapToLong(ShardReport::end).sum());
         }
         return stored;
     }

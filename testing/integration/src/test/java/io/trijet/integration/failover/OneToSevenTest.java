@@ -44,7 +44,7 @@ final class OneToSevenTest {
     void no_send_fails_nothing_is_lost_and_the_nodes_share_the_messages() throws Exception {
 
         try (var cluster = TestCluster.of(ClusterMode.RAFT, 1)
-                        .brokerNames(ClusterShape.MAXIMUM_GROUPS)
+                        .brokerNames(ClusterShape.MAXIMUM_SHARDS)
                         .growing()
                         .start();
                 var clients = new Clients(cluster.namesrv())) {
@@ -68,7 +68,7 @@ final class OneToSevenTest {
                 Sends.requireNoneFailed(traffic, PACE.threads() - 1);
                 cluster.requireSound("growing", traffic.acknowledged(), "n0", "n2", "n3");
                 requireConsumed(traffic);
-                System.out.println(traffic.told());
+                System.out.println(traffic.reported());
             }
         }
     }

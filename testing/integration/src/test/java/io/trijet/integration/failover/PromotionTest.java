@@ -49,10 +49,10 @@ final class PromotionTest {
             cluster.kill("n2");
 
             assertThatThrownBy(() -> cluster.promote("n1", false))
-                    .isInstanceOfSatisfying(NodeApiClient.Refused.class, refused -> {
-                        assertThat(refused.status()).isEqualTo(409);
-                        assertThat(refused.detail()).contains("n2");
-                        assertThat(refused.hint()).contains("accept");
+                    .isInstanceOfSatisfying(NodeApiClient.Rejected.class, rejected -> {
+                        assertThat(rejected.status()).isEqualTo(409);
+                        assertThat(rejected.detail()).contains("n2");
+                        assertThat(rejected.hint()).contains("accept");
                     });
             assertThat(cluster.replication("n1").role()).isEqualTo("follower");
 

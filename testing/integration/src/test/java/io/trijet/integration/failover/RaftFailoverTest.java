@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 /// can go on goes on. One cluster of three groups for all tests; each leaves it whole.
 @Tag("long")
 final class RaftFailoverTest {
-    private static final String GROUP = "broker-a";
-    private static final int GROUPS = 3;
+    private static final String BROKER_NAME = "broker-a";
+    private static final int SHARDS = 3;
     private static final int QUEUES = 4;
     /// For a send to a leader that sleeps.
     private static final Duration UNTIL_IT_WAKES = Duration.ofSeconds(30);
@@ -80,11 +80,11 @@ final class RaftFailoverTest {
     @Test
     void a_killed_leader_costs_no_send() throws Exception {
         try (var traffic = cluster.send(topic, PACE)) {
-            Sends.awaitFromEach(traffic, cluster.plan().groups());
-            cluster.killLeader(GROUP);
+            Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
+            cluster.killLeader(BROKER_NAME);
             Sends.awaitMore(traffic);
             cluster.bringBack();
-            Sends.awaitMore(traffic, GROUP);
+            Sends.awaitMore(traffic, BROKER_NAME);
             traffic.stop();
             Sends.requireNoneFailed(traffic, PACE.threads() - 1);
             cluster.bringBack();
@@ -95,7 +95,7 @@ final class RaftFailoverTest {
     @Test
     void all_nodes_are_restarted_one_by_one_and_sends_go_on() throws Exception {
         try (var traffic = cluster.send(topic, LOOKING_OFTEN)) {
-            Sends.awaitFromEach(traffic, cluster.plan().groups());
+            Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
             cluster.restartAll();
             Sends.awaitMore(traffic);
             traffic.stop();
@@ -108,7 +108,7 @@ final class RaftFailoverTest {
     @Test
     void what_was_acknowledged_is_there_after_all_nodes_died_at_once() throws Exception {
         try (var traffic = cluster.send(topic, PACE)) {
-            Sends.awaitFromEach(traffic, cluster.plan().groups());
+            Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
             for (var node : cluster.plan().nodes()) cluster.kill(node.name());
             traffic.stop();
             cluster.bringBack();
@@ -122,19 +122,19 @@ final class RaftFailoverTest {
         var empty = nodes.get(2);
         var other = nodes.get(1);
         try (var before = cluster.send(topic, PACE)) {
-            Sends.awaitFromEach(before, cluster.plan().groups());
+            Sends.awaitFromEach(before, cluster.plan().brokerNames());
             before.stop();
             cluster.wipe(empty.name());
             cluster.bringBack();
             TestCluster.await(empty.name() + " to be admitted")
                     .until(() -> cluster.replications(empty.name()).stream()
-                            .allMatch(group -> group.leads() || group.role().equals("follower")));
+                            .allMatch(shard -> shard.leads() || shard.role().equals("follower")));
 
             // Only with its vote and its disk there is a majority.
             cluster.kill(other.name());
-            for (var group : cluster.plan().groups()) cluster.leader(group);
+            for (var brokerName : cluster.plan().brokerNames()) cluster.leader(brokerName);
             try (var after = cluster.send(topic, PACE, nodes.getFirst(), empty)) {
-                Sends.awaitFromEach(after, cluster.plan().groups());
+                Sends.awaitFromEach(after, cluster.plan().brokerNames());
                 after.stop();
                 cluster.bringBack();
                 cluster.requireSound(
@@ -147,7 +147,7 @@ final class RaftFailoverTest {
 
     @Test
     void a_leader_that_slept_through_its_deposition_acknowledges_nothing_of_its_own() throws Exception {
-        var queue = new MessageQueue(topic, GROUP, 0);
+        var queue = new MessageQueue(topic, BROKER_NAME, 0);
         var run = SentMessageId.newRun();
         try (var clients = new Clients(cluster.namesrv());
                 var threads = Executors.newCachedThreadPool()) {
@@ -156,13 +156,13 @@ final class RaftFailoverTest {
             send(producer, queue, new SentMessageId(run, 0, 0)).ifPresent(acknowledged::add);
             assertThat(acknowledged).hasSize(1);
 
-            var old = cluster.leader(GROUP);
+            var old = cluster.leader(BROKER_NAME);
             cluster.process(old.node().name()).pause();
             // They lie in the sleeper's sockets when it wakes up and believes that it leads.
             List<Future<Optional<Acknowledged>>> waiting = IntStream.rangeClosed(1, 8)
                     .mapToObj(stream -> threads.submit(() -> send(producer, queue, new SentMessageId(run, stream, 0))))
                     .toList();
-            cluster.awaitLeaderAfter(GROUP, old);
+            cluster.awaitLeaderAfter(BROKER_NAME, old);
             cluster.process(old.node().name()).resume();
             for (var send : waiting) send.get().ifPresent(acknowledged::add);
             cluster.bringBack();
@@ -174,22 +174,22 @@ final class RaftFailoverTest {
 
     @Test
     void a_consumer_goes_on_where_it_was_after_a_switch() throws Exception {
-        var group = Clients.unique("cg");
-        int count = GROUPS * QUEUES * 3;
+        var brokerName = Clients.unique("cg");
+        int count = SHARDS * QUEUES * 3;
         try (var clients = new Clients(cluster.namesrv())) {
             sendToAllQueues(clients.producer(), "before", count);
             var first = new Received();
-            var consumer = clients.consume(group, topic, first.concurrently());
+            var consumer = clients.consume(brokerName, topic, first.concurrently());
             first.await(count);
             clients.endWithoutLag(consumer, topic);
         }
-        var old = cluster.leader(GROUP);
+        var old = cluster.leader(BROKER_NAME);
         cluster.kill(old.node().name());
-        cluster.awaitLeaderAfter(GROUP, old);
+        cluster.awaitLeaderAfter(BROKER_NAME, old);
         try (var clients = new Clients(addresses(cluster.plan().others(old.node())))) {
             sendToAllQueues(clients.producer(), "after", count);
             var second = new Received();
-            clients.consume(group, topic, second.concurrently());
+            clients.consume(brokerName, topic, second.concurrently());
             second.await(count);
             assertThat(second.bodies())
                     .containsExactlyInAnyOrderElementsOf(IntStream.range(0, count)
@@ -213,8 +213,8 @@ final class RaftFailoverTest {
             }
             var received = clients.read(topic);
             received.await(1);
-            for (var group : cluster.plan().groups()) {
-                cluster.killLeader(group);
+            for (var brokerName : cluster.plan().brokerNames()) {
+                cluster.killLeader(brokerName);
                 cluster.bringBack();
             }
             received.await(count);
@@ -247,7 +247,7 @@ final class RaftFailoverTest {
 
     private void sendToAllQueues(DefaultMQProducer producer, String what, int count) throws Exception {
         var queues = producer.fetchPublishMessageQueues(topic);
-        assertThat(queues).hasSize(GROUPS * QUEUES);
+        assertThat(queues).hasSize(SHARDS * QUEUES);
         for (int i = 0; i < count; i++) {
             var message = new Message(topic, (what + " " + i).getBytes(UTF_8));
             assertThat(producer.send(message, queues.get(i % queues.size())).getSendStatus())

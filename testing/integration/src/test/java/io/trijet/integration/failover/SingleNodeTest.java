@@ -54,10 +54,10 @@ final class SingleNodeTest {
                     .isZero();
             cluster.wipe("n0");
             cluster.startAndAwait("n0");
-            Path told = directory.resolve("told");
-            int exitCode = run(send(cluster, "--file=" + saved), told);
-            assertThat(exitCode).as(Files.readString(told)).isZero();
-            assertThat(Files.readString(told)).contains("sent again 20 messages");
+            Path reported = directory.resolve("told");
+            int exitCode = run(send(cluster, "--file=" + saved), reported);
+            assertThat(exitCode).as(Files.readString(reported)).isZero();
+            assertThat(Files.readString(reported)).contains("sent again 20 messages");
             assertHas(cluster, 20);
         }
     }
@@ -66,12 +66,12 @@ final class SingleNodeTest {
     void the_send_command_outlasts_a_node_that_does_not_answer_for_seconds(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             cluster.process("n0").pause();
-            Path told = directory.resolve("told");
-            Process sending = start(send(cluster, "--topic=" + topic), told);
+            Path reported = directory.resolve("told");
+            Process sending = start(send(cluster, "--topic=" + topic), reported);
             assertThat(sending.waitFor(7, TimeUnit.SECONDS)).isFalse();
             cluster.process("n0").resume();
             int exitCode = sending.waitFor();
-            assertThat(exitCode).as(Files.readString(told)).isZero();
+            assertThat(exitCode).as(Files.readString(reported)).isZero();
         }
     }
 

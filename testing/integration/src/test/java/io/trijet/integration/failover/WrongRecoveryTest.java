@@ -88,7 +88,7 @@ final class WrongRecoveryTest {
 
     private void play(Hosts hosts, TestCluster cluster) throws Exception {
         cluster.createTopic(topic, 1);
-        var groups = cluster.plan().groups();
+        var brokerNames = cluster.plan().brokerNames();
         var eastern = cluster.node("n0").namesrvAddress();
         var reading = new ConsumingApplication.Subscription(
                 topic, "readers", MessageSelector.byTag("*"), false, OptionalInt.of(1_000));
@@ -96,9 +96,9 @@ final class WrongRecoveryTest {
         var consumer = hosts.host(0).call(() -> ConsumingApplication.start(eastern, reading));
         try {
             var east = hosts.host(0).call(() -> SendingApplication.start(eastern, topic, SentMessageId.newRun(), PACE));
-            Sends.awaitFromEach(east, groups);
+            Sends.awaitFromEach(east, brokerNames);
             hosts.cutOff(2);
-            Sends.awaitMore(east, groups);
+            Sends.awaitMore(east, brokerNames);
             east.stop();
             hosts.host(0).run(east::close);
             TestCluster.await("the consumer to be ahead of the west").until(() -> hasAll(consumer, east));
@@ -107,7 +107,7 @@ final class WrongRecoveryTest {
             var western = cluster.node("n2").namesrvAddress();
             var west = hosts.host(2).call(() -> SendingApplication.start(western, topic, SentMessageId.newRun(), PACE));
             // More than the east has lost, so that the consumer's offsets exist again.
-            for (int i = 0; i < 3; i++) Sends.awaitMore(west, groups);
+            for (int i = 0; i < 3; i++) Sends.awaitMore(west, brokerNames);
             west.stop();
             hosts.host(2).run(west::close);
 
@@ -164,8 +164,8 @@ final class WrongRecoveryTest {
 
     private static Set<String> keysIn(TestCluster cluster, String... part) throws Exception {
         var keys = new HashSet<String>();
-        for (var group : List.of("0", "1", "2")) {
-            var words = Stream.of("log", "messages", cluster.node("n0").data().toString(), "--group", group);
+        for (var brokerName : List.of("0", "1", "2")) {
+            var words = Stream.of("log", "messages", cluster.node("n0").data().toString(), "--group", brokerName);
             STORED.matcher(Programs.run(Programs.line(
                             "server", Stream.concat(words, Stream.of(part)).toArray(String[]::new))))
                     .results()

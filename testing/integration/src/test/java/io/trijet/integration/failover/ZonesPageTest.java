@@ -3,7 +3,7 @@ package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.ClusterSetup;
 import io.trijet.integration.cluster.Programs;
@@ -138,13 +138,13 @@ final class ZonesPageTest {
             assertThat(cluster.trijet("recover")).startsWith("77 ").contains("every broker name has a leader");
             try (var traffic = cluster.send(
                     "orders", new SendingApplication.Pace(2, Duration.ofMillis(5), OptionalInt.of(1_000)))) {
-                Sends.awaitFromEach(traffic, cluster.plan().groups());
+                Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
                 for (var node : List.of("n0", "n1")) cluster.kill(node);
 
                 assertThat(type(cluster, blocks.get(3)))
                         .contains(
                                 "n2 would lead, and nothing is lost", "broker-a was recovered by n2", "acknowledged 1");
-                Sends.awaitMore(traffic, cluster.plan().groups());
+                Sends.awaitMore(traffic, cluster.plan().brokerNames());
                 assertThat(cluster.trijet("status")).contains("was recovered by force");
 
                 cluster.wipe("n0");
@@ -165,7 +165,7 @@ final class ZonesPageTest {
             assertThat(cluster.trijet("config", "set", "may-lead=false", "--node", "n1"))
                     .startsWith("0 ");
             TestCluster.await("n1 to lead nothing")
-                    .until(() -> cluster.replications("n1").stream().noneMatch(GroupAccount::leads));
+                    .until(() -> cluster.replications("n1").stream().noneMatch(ShardReport::leads));
 
             var file = cluster.node(cluster.add(1).getFirst()).configFile();
             Files.writeString(file, Files.readString(file).replace("zone = east", "zone = west"));
@@ -180,8 +180,8 @@ final class ZonesPageTest {
             assertThat(cluster.trijet("config", "set", "leader-zones=west")).startsWith("0 ");
             TestCluster.await("n3 to lead all that it keeps")
                     .untilAsserted(() -> assertThat(cluster.replications("n3"))
-                            .anyMatch(GroupAccount::leads)
-                            .allMatch(group -> group.leads() || group.role().equals("none")));
+                            .anyMatch(ShardReport::leads)
+                            .allMatch(shard -> shard.leads() || shard.role().equals("none")));
         }
     }
 }

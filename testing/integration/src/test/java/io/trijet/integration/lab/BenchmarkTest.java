@@ -52,9 +52,9 @@ final class BenchmarkTest {
             assertThat(data.resolve("other-clusters")).isEmptyDirectory();
             requireBugAsAnOperation(curl);
             assertThat(data.resolve("other-clusters")).isEmptyDirectory();
-            curl.refused("bug?n=6", 400);
-            curl.refused("benchmark?mode=paxos", 400);
-            curl.refused("benchmark?messages=0", 400);
+            curl.rejected("bug?n=6", 400);
+            curl.rejected("benchmark?mode=paxos", 400);
+            curl.rejected("benchmark?messages=0", 400);
         }
     }
 
@@ -103,9 +103,9 @@ final class BenchmarkTest {
     private static void requireStandsStillForAnotherCommand(Curl curl, int port) throws Exception {
         var other = new Other();
         new CommandLine(other).parseArgs("--url", "http://localhost:" + port);
-        var told = new ArrayList<String>();
-        try (var _ = other.lab.hold(told::add)) {
-            assertThat(told).singleElement().asString().contains("your nodes n0 are stopped while this runs");
+        var reported = new ArrayList<String>();
+        try (var _ = other.lab.hold(reported::add)) {
+            assertThat(reported).singleElement().asString().contains("your nodes n0 are stopped while this runs");
             assertThat(curl.page("/v1/cluster").at("/nodes/0/state").asString(""))
                     .isEqualTo("stopped");
         }

@@ -93,7 +93,7 @@ final class Curl implements AutoCloseable {
     }
 
     /// The refusal of a level-14 call that must be refused, with a sentence and a hint.
-    JsonNode refused(String call, int status) throws IOException, InterruptedException {
+    JsonNode rejected(String call, int status) throws IOException, InterruptedException {
         var answer = ask("/challenge/level14/" + call);
         assertThat(answer.status()).as(call + " " + answer.body()).isEqualTo(status);
         assertThat(answer.body().path("detail").asString("")).isNotEmpty();

@@ -30,7 +30,7 @@ final class CurlSessionTest {
 
     private static ClusterPlan plan(Lab.Settings settings, ClusterMode mode) {
         return ClusterPlan.of(
-                new ClusterShape(mode, mode.defaultNodes(), mode.defaultGroups(), ClusterPlan.Flush.SYNC),
+                new ClusterShape(mode, mode.defaultNodes(), mode.defaultShards(), ClusterPlan.Flush.SYNC),
                 settings.data(),
                 settings.ports());
     }
@@ -74,7 +74,7 @@ final class CurlSessionTest {
             assertThat(status.path("groups").path(0).path("automaticFailover").asBoolean(true))
                     .isFalse();
             assertThat(status.path("howToSwitch").asString("")).contains("promote");
-            curl.refused("stopMaster", 409);
+            curl.rejected("stopMaster", 409);
             // Nobody leads, and nothing is called lost.
             var leaderless = curl.level14("verifyData");
             assertThat(leaderless.path("lost").asLong(-1))
@@ -130,7 +130,7 @@ final class CurlSessionTest {
             assertThat(curl.level14("startSlave").path("started").path(0).asString(""))
                     .isEqualTo(master);
             requireAllThere(curl.level14("verifyData"), 1_200);
-            assertThat(curl.refused("promote?node=" + master, 409).path("hint").asString(""))
+            assertThat(curl.rejected("promote?node=" + master, 409).path("hint").asString(""))
                     .contains("leader transfer");
             assertThat(curl.level14("transfer?node=" + master).path("leader").asString(""))
                     .isEqualTo(master);
@@ -214,17 +214,17 @@ final class CurlSessionTest {
                 var curl = new Curl(settings.ports().lab())) {
             assertThat(lab).isNotNull();
             for (var call : new String[] {"startSlave", "sendMessage", "syncProgress", "stopMaster", "leaderStatus"}) {
-                assertThat(curl.refused(call, 409).path("hint").asString("")).contains("startMaster");
+                assertThat(curl.rejected(call, 409).path("hint").asString("")).contains("startMaster");
             }
-            curl.refused("startMaster?mode=fast", 400);
-            curl.refused("sendMessage?count=0", 400);
-            curl.refused("sendMessage?coutn=5", 400);
+            curl.rejected("startMaster?mode=fast", 400);
+            curl.rejected("sendMessage?count=0", 400);
+            curl.rejected("sendMessage?coutn=5", 400);
 
             assertThat(curl.level14("startMaster?mode=async").path("master").asString(""))
                     .isEqualTo("n0");
             assertThat(curl.level14("startMaster").path("alreadyRunning").asBoolean())
                     .isTrue();
-            assertThat(curl.refused("startMaster?mode=sync", 409).path("hint").asString(""))
+            assertThat(curl.rejected("startMaster?mode=sync", 409).path("hint").asString(""))
                     .contains("--fresh");
             assertThat(curl.level14("startSlave?count=1").path("started").size())
                     .isEqualTo(1);

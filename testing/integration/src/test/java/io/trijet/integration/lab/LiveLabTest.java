@@ -65,7 +65,7 @@ final class LiveLabTest {
     }
 
     /// Until a node notices that it is cut off it gives out routes to itself, and takes sends that then time out.
-    private void awaitClientsRefusedBy(String name) throws Exception {
+    private void awaitClientsRejectedBy(String name) throws Exception {
         var address = node(curl.page("/v1/cluster"), name).path("http").asString("");
         try (var own = new Curl(Address.parse(address).port())) {
             Awaitility.await(name + " refuses clients")
@@ -238,7 +238,7 @@ final class LiveLabTest {
         var unknown = curl.post("/v1/groups/broker-z/transfer", "{\"node\":\"n1\"}");
         assertThat(unknown.status()).isEqualTo(404);
         assertThat(unknown.body().path("hint").asString("")).contains(GROUP);
-        curl.refused("transfer?node=n1&group=broker-z", 404);
+        curl.rejected("transfer?node=n1&group=broker-z", 404);
     }
 
     @Test
@@ -258,7 +258,7 @@ final class LiveLabTest {
         assertThat(node(cut, old).path("answers").asBoolean()).isTrue();
         assertThat(cut.path("lastFailover").path("cause").asString(""))
                 .isEqualTo(old + " is isolated from the other members");
-        awaitClientsRefusedBy(old);
+        awaitClientsRejectedBy(old);
         var sent = curl.level14("sendMessage?count=100");
         assertThat(sent.path("acknowledged").asLong()).as(sent.toString()).isEqualTo(100);
         var id = fault.body().path("id").asString("");

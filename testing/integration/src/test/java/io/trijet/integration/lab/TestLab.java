@@ -15,14 +15,14 @@ import java.util.Optional;
 final class TestLab {
     private TestLab() {}
 
-    /// Without `groups` a new cluster has as many as its mode usually has.
-    static Lab.Settings settings(Path data, Optional<Integer> groups) throws Exception {
+    /// Without `shardCount` a new cluster has as many as its mode usually has.
+    static Lab.Settings settings(Path data, Optional<Integer> shardCount) throws Exception {
         return new Lab.Settings(
                 data,
                 PortPlan.startingAt(TestCluster.freeBlock()),
                 ListenAddress.LOCAL,
                 Programs.node(),
-                new Lab.Forming(ClusterPlan.Flush.SYNC, groups, new ClusterSecurity.Wish(false, false)),
+                new Lab.Forming(ClusterPlan.Flush.SYNC, shardCount, new ClusterSecurity.Options(false, false)),
                 new Lab.Care(true, true, true),
                 Optional.empty());
     }

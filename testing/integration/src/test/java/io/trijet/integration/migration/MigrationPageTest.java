@@ -88,7 +88,7 @@ final class MigrationPageTest {
             words.add(word.replace("'", "")
                     .replace(OLD_NAME_SERVERS, old.nameServer())
                     .replace("broker-old", OldCluster.BROKER)
-                    .replace("trijet-a", cluster.plan().firstGroup()));
+                    .replace("trijet-a", cluster.plan().firstBrokerName()));
         if (WAITING_FOR_CLIENTS.contains(words.getFirst())) words.addAll(List.of("--route-poll", PATIENT));
         new TakeoverTools(old.nameServer(), cluster.namesrv()).type(said, words.toArray(String[]::new));
     }
@@ -96,7 +96,7 @@ final class MigrationPageTest {
     @Test
     void the_pages_commands_take_a_cluster_over_while_its_clients_go_on() throws Exception {
         assertThat(commands()).hasSizeGreaterThan(6);
-        try (var old = OldCluster.start(new OldCluster.Wish(OldVersion.V5, 1, OLD_SETTINGS))) {
+        try (var old = OldCluster.start(new OldCluster.Options(OldVersion.V5, 1, OLD_SETTINGS))) {
             old.admin().createTopic("greetings", 4, Permission.READ_WRITE);
             old.admin().createTopic("orders", 4, Permission.READ_WRITE);
             old.admin().createTopic(UnusualConsumers.POISON, 1, Permission.READ_WRITE);
@@ -108,7 +108,7 @@ final class MigrationPageTest {
                     var cluster = TestCluster.raft()
                             .with(Map.of("register-with", old.nameServer()))
                             .start()) {
-                old.awaitBrokers(cluster.plan().groups());
+                old.awaitBrokers(cluster.plan().brokerNames());
                 application.awaitMore(20, List.of(OldCluster.BROKER));
                 var unusual = new UnusualConsumers(slow, "greetings");
                 for (var command : commands()) {
@@ -116,7 +116,7 @@ final class MigrationPageTest {
                     else type(command, old, cluster);
                 }
                 long last = application.sentTo(OldCluster.BROKER);
-                application.awaitMore(20, cluster.plan().groups());
+                application.awaitMore(20, cluster.plan().brokerNames());
                 assertThat(application.sentTo(OldCluster.BROKER)).isEqualTo(last);
                 application.finish();
                 ordered.finish();
@@ -132,7 +132,8 @@ final class MigrationPageTest {
 
                 // The old broker refuses some while it is busy, and has nobody to stand in for it in the beginning.
                 assertThat(application.failures())
-                        .noneMatch(failure -> cluster.plan().groups().stream().anyMatch(failure::contains));
+                        .noneMatch(
+                                failure -> cluster.plan().brokerNames().stream().anyMatch(failure::contains));
             }
         }
     }

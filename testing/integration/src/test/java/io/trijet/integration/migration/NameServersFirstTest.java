@@ -38,12 +38,12 @@ final class NameServersFirstTest {
 
     @Test
     void clients_that_know_only_our_name_servers_leave_the_old_broker() throws Exception {
-        var wish = new OldCluster.Wish(OldVersion.V5, 1, Map.of("updateNameServerAddrPeriod", "5000"));
+        var options = new OldCluster.Options(OldVersion.V5, 1, Map.of("updateNameServerAddrPeriod", "5000"));
         try (var cluster =
                 TestCluster.raft().with(Map.of("foreign-brokers", "true")).start()) {
             var nameServers = cluster.namesrv();
             var takeover = new TakeoverTools(nameServers, nameServers);
-            try (var old = OldCluster.start(wish)) {
+            try (var old = OldCluster.start(options)) {
                 assertThat(MqAdmin.run(old.nameServer(), command(old, nameServers)))
                         .contains("success");
                 OldCluster.awaitBrokers(nameServers, CallerIdentity.ANONYMOUS, List.of(OldCluster.BROKER));
@@ -57,15 +57,15 @@ final class NameServersFirstTest {
                     application.awaitMore(20, List.of(OldCluster.BROKER));
                     takeover.type("copy");
                     takeover.type("move", inOrder, "--route-poll", "6");
-                    application.awaitMore(20, cluster.plan().groups());
-                    cluster.kill(cluster.leader(cluster.plan().groups().getFirst())
+                    application.awaitMore(20, cluster.plan().brokerNames());
+                    cluster.kill(cluster.leader(cluster.plan().brokerNames().getFirst())
                             .node()
                             .name());
                     long killedAt = System.nanoTime();
                     takeover.type("close", OldCluster.BROKER);
                     takeover.type("watch", OldCluster.BROKER);
                     old.stop("broker");
-                    application.awaitMore(20, cluster.plan().groups());
+                    application.awaitMore(20, cluster.plan().brokerNames());
                     application.finish();
                     ordered.finish();
 

@@ -55,7 +55,7 @@ final class OldCluster implements AutoCloseable {
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
             "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
 
-    private final Wish wish;
+    private final Options wanted;
     private final Path jars;
     private final PortBlock ports;
     private final Path directory;
@@ -63,39 +63,39 @@ final class OldCluster implements AutoCloseable {
 
     /// `nameServers`: how many. `broker`: further settings. `files`: what is to lie in each program's directory
     /// `conf`. `options` are for each JVM. `caller` is who asks its programs here.
-    record Wish(
+    record Options(
             OldVersion version,
             int nameServers,
             Map<String, String> broker,
             Map<String, String> files,
             List<String> options,
             CallerIdentity caller) {
-        Wish {
+        Options {
             broker = Map.copyOf(broker);
             files = Map.copyOf(files);
             options = List.copyOf(options);
         }
 
-        Wish(OldVersion version, int nameServers, Map<String, String> broker) {
+        Options(OldVersion version, int nameServers, Map<String, String> broker) {
             this(version, nameServers, broker, Map.of(), List.of(), CallerIdentity.ANONYMOUS);
         }
     }
 
-    private OldCluster(Wish wish) throws Exception {
-        this.wish = wish;
-        jars = wish.version().jars();
+    private OldCluster(Options wanted) throws Exception {
+        this.wanted = wanted;
+        jars = wanted.version().jars();
         ports = PortBlock.claim();
         directory = Files.createTempDirectory("trijet-old-");
     }
 
     static OldCluster start() throws Exception {
-        return start(new Wish(OldVersion.V5, 1, Map.of()));
+        return start(new Options(OldVersion.V5, 1, Map.of()));
     }
 
-    static OldCluster start(Wish wish) throws Exception {
-        var cluster = new OldCluster(wish);
+    static OldCluster start(Options wanted) throws Exception {
+        var cluster = new OldCluster(wanted);
         try {
-            for (int number = 0; number < wish.nameServers(); number++) cluster.startNameServer(number);
+            for (int number = 0; number < wanted.nameServers(); number++) cluster.startNameServer(number);
             cluster.startBroker();
             cluster.awaitBrokers(List.of(BROKER));
             return cluster;
@@ -118,7 +118,7 @@ final class OldCluster implements AutoCloseable {
         settings.put("brokerClusterName", "DefaultCluster");
         settings.put("brokerName", BROKER);
         settings.put("brokerId", "0");
-        settings.put("namesrvAddr", String.join(";", nameServers(wish.nameServers())));
+        settings.put("namesrvAddr", String.join(";", nameServers(wanted.nameServers())));
         settings.put("brokerIP1", HOST);
         settings.put("brokerIP2", HOST);
         settings.put("bindAddress", HOST);
@@ -127,7 +127,7 @@ final class OldCluster implements AutoCloseable {
         settings.put("storePathRootDir", store.toString());
         settings.put("storePathCommitLog", store.resolve("commitlog").toString());
         settings.put("mappedFileSizeCommitLog", Integer.toString(64 << 20));
-        settings.putAll(wish.broker());
+        settings.putAll(wanted.broker());
         launch("broker", "org.apache.rocketmq.broker.BrokerStartup", settings);
     }
 
@@ -142,9 +142,9 @@ final class OldCluster implements AutoCloseable {
         // Version 4 does not start without its logging configuration.
         for (var logging : List.of("logback_namesrv.xml", "logback_broker.xml"))
             Files.writeString(conf.resolve(logging), "<configuration/>");
-        for (var other : wish.files().entrySet()) Files.writeString(conf.resolve(other.getKey()), other.getValue());
+        for (var other : wanted.files().entrySet()) Files.writeString(conf.resolve(other.getKey()), other.getValue());
         var options = new ArrayList<>(OPTIONS);
-        options.addAll(wish.options());
+        options.addAll(wanted.options());
         options.add("-Drocketmq.home.dir=" + home);
         var start = new PeerProcess.Program(jars, options, program, List.of("-c", file.toString()));
         processes.put(name, PeerProcess.start("the old " + name, start, home, directory.resolve(name + ".log")));
@@ -194,11 +194,11 @@ final class OldCluster implements AutoCloseable {
                 .add("topicFilterType", "SINGLE_TAG")
                 .add("topicSysFlag", 0)
                 .add("order", false);
-        ask(broker(), wish.caller(), RequestCode.UPDATE_AND_CREATE_TOPIC, fields.build());
+        ask(broker(), wanted.caller(), RequestCode.UPDATE_AND_CREATE_TOPIC, fields.build());
     }
 
     void deleteTopic(String topic) throws IOException {
-        ask(broker(), wish.caller(), RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic));
+        ask(broker(), wanted.caller(), RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", topic));
     }
 
     private static Frame ask(Address server, CallerIdentity caller, int code, Fields fields) throws IOException {
@@ -211,7 +211,7 @@ final class OldCluster implements AutoCloseable {
 
     /// Waits until its name servers know a leader of each of these broker names.
     void awaitBrokers(List<String> names) {
-        awaitBrokers(nameServer(), wish.caller(), names);
+        awaitBrokers(nameServer(), wanted.caller(), names);
     }
 
     /// The same with any name servers: each of them.

@@ -24,7 +24,7 @@ final class RegisteredClusterTest {
                 var cluster = TestCluster.raft()
                         .with(Map.of("register-with", old.nameServer()))
                         .start()) {
-            var ours = cluster.plan().groups();
+            var ours = cluster.plan().brokerNames();
             var all = new ArrayList<>(ours);
             all.add(OldCluster.BROKER);
             old.awaitBrokers(all);

@@ -97,9 +97,9 @@ final class SecuredMigrationTest {
                 "-Dtls.test.mode.enable=false",
                 "-Dtls.server.certPath=" + issued.certificate(),
                 "-Dtls.server.keyPath=" + issued.key());
-        var wish = version == OldVersion.V5
-                ? new OldCluster.Wish(version, 1, USERS_OF_5, Map.of(), options, caller)
-                : new OldCluster.Wish(
+        var wanted = version == OldVersion.V5
+                ? new OldCluster.Options(version, 1, USERS_OF_5, Map.of(), options, caller)
+                : new OldCluster.Options(
                         version, 1, Map.of("aclEnable", "true"), Map.of("plain_acl.yml", USERS_OF_4), options, caller);
         var settings = new HashMap<>(Map.of(
                 "tls", "enforcing",
@@ -109,7 +109,7 @@ final class SecuredMigrationTest {
                 "first-user-file", userFile("admin").toString(),
                 "register-with-trust", trust.toString(),
                 "register-with-user-file", userFile(ADMIN).toString()));
-        try (var old = OldCluster.start(wish);
+        try (var old = OldCluster.start(wanted);
                 var admins = Clients.secured(old.nameServer(), as(ADMIN));
                 var ones = Clients.secured(old.nameServer(), as(TEAM))) {
             old.createTopic(TOPIC, 4);
@@ -123,20 +123,20 @@ final class SecuredMigrationTest {
             }
             settings.put("register-with", old.nameServer());
             try (var cluster = TestCluster.raft().with(settings).start()) {
-                old.awaitBrokers(cluster.plan().groups());
+                old.awaitBrokers(cluster.plan().brokerNames());
                 copy(old, cluster, trust);
                 // It knows only the old name server.
                 var producer = ones.producer();
                 Awaitility.await("a message to this cluster")
                         .atMost(TestCluster.PATIENCE)
                         .until(() -> cluster.plan()
-                                .groups()
+                                .brokerNames()
                                 .contains(producer.send(new Message(TOPIC, new byte[1]))
                                         .getMessageQueue()
                                         .getBrokerName()));
                 try (var others = Clients.secured(cluster.namesrv(), as(TEAM))) {
-                    var refused = others.producer();
-                    assertThatThrownBy(() -> refused.send(new Message("two-orders", new byte[1])))
+                    var rejected = others.producer();
+                    assertThatThrownBy(() -> rejected.send(new Message("two-orders", new byte[1])))
                             .hasStackTraceContaining("two-orders");
                 }
             }

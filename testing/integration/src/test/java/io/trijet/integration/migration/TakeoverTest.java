@@ -3,7 +3,7 @@ package io.trijet.integration.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.client.Clients;
@@ -50,7 +50,7 @@ final class TakeoverTest {
     void no_client_notices_that_its_cluster_is_replaced(OldVersion version) throws Exception {
         // A machine that runs everything at once makes the old broker refuse more than it would elsewhere.
         var settings = Map.of("transactionCheckInterval", "10000", "waitTimeMillsInSendQueue", "3000");
-        try (var old = OldCluster.start(new OldCluster.Wish(version, 2, settings))) {
+        try (var old = OldCluster.start(new OldCluster.Options(version, 2, settings))) {
             for (var topic : Application.MIXED.values()) old.createTopic(topic, 4);
             for (var topic : List.of(ORDERED, BY_TURNS, UNUSED, UnusualConsumers.POISON)) old.createTopic(topic, 4);
             try (var traffic = Application.start(new Clients(old.nameServer()), Application.MIXED);
@@ -65,7 +65,7 @@ final class TakeoverTest {
                             new Clients(old.nameServer()), unusualClients.pollingEvery(23_000), BY_TURNS)) {
                 var unusual =
                         new UnusualConsumers(unusualClients, Objects.requireNonNull(Application.MIXED.get(Kind.PLAIN)));
-                var names = cluster.plan().groups();
+                var names = cluster.plan().brokerNames();
                 old.awaitBrokers(names);
                 traffic.awaitMore(20, List.of(OldCluster.BROKER));
                 var takeover = new TakeoverTools(old.nameServer(), cluster.namesrv());
@@ -119,13 +119,13 @@ final class TakeoverTest {
 
     /// Returns when it died.
     private static long loseLeader(TestCluster cluster, Application traffic, OtherClients others) throws Exception {
-        var name = cluster.plan().firstGroup();
+        var name = cluster.plan().firstBrokerName();
         var leader = cluster.leader(name);
         cluster.kill(leader.node().name());
         long killedAt = System.nanoTime();
         others.nodeWasKilled();
         cluster.awaitLeaderAfter(name, leader);
-        traffic.awaitMore(20, cluster.plan().groups());
+        traffic.awaitMore(20, cluster.plan().brokerNames());
         cluster.bringBack();
         step("lost a leader", traffic);
         return killedAt;
@@ -179,7 +179,7 @@ final class TakeoverTest {
         cluster.bringBack();
         if (left.isEmpty()) return;
         TestCluster.await("the restarted node to lead again")
-                .until(() -> cluster.replications(node.name()).stream().anyMatch(GroupAccount::leads));
-        OldCluster.awaitBrokers(left, CallerIdentity.ANONYMOUS, cluster.plan().groups());
+                .until(() -> cluster.replications(node.name()).stream().anyMatch(ShardReport::leads));
+        OldCluster.awaitBrokers(left, CallerIdentity.ANONYMOUS, cluster.plan().brokerNames());
     }
 }

@@ -83,7 +83,7 @@ final class ApplyTest {
 
             var less = "topics: { orders: { queues: 9 } }";
             assertThat(apply(less, "--prune"))
-                    .startsWith(ExitCode.REFUSED + "\n")
+                    .startsWith(ExitCode.REJECTED + "\n")
                     .contains("- topic audit", "confirm with --yes; nothing was changed");
             assertThat(apply(less, "--dry-run"))
                     .contains("~ topic orders: queues 8 -> 9")

@@ -53,7 +53,7 @@ final class ArchiveTest {
                 awaitGone(cluster);
                 Received received = read(clients);
                 received.await(10);
-                cluster.kill(cluster.leader(cluster.plan().groups().getFirst())
+                cluster.kill(cluster.leader(cluster.plan().brokerNames().getFirst())
                         .node()
                         .name());
                 assertAllCame(received);
@@ -149,7 +149,7 @@ final class ArchiveTest {
     private void sendUntilWarned(DefaultMQProducer producer, TestCluster cluster) {
         Awaitility.await("a warning").atMost(TestCluster.PATIENCE).until(() -> {
             send(producer);
-            var leader = cluster.leader(cluster.plan().firstGroup()).node().name();
+            var leader = cluster.leader(cluster.plan().firstBrokerName()).node().name();
             return cluster.get(leader, "/health/ready").toString().contains("the archive s3://audits/test/ has failed");
         });
     }

@@ -34,7 +34,7 @@ final class BackupTest {
     private static final int COUNT = 60;
 
     private final String topic = Clients.unique("kept");
-    private final String group = Clients.unique("readers");
+    private final String brokerName = Clients.unique("readers");
     private final Map<String, String> bodies = new TreeMap<>();
     private String firstId = "";
 
@@ -55,7 +55,7 @@ final class BackupTest {
                 send(producer);
                 read = stored(clients);
                 var first = new Received();
-                var consumer = clients.consume(group, topic, first.concurrently());
+                var consumer = clients.consume(brokerName, topic, first.concurrently());
                 first.await((int) read);
                 clients.endWithoutLag(consumer, topic);
                 moveLogsOn(clients, producer);
@@ -160,7 +160,7 @@ final class BackupTest {
     private void awaitLag(Clients clients, long messages) {
         TestCluster.await("the lag of the group")
                 .untilAsserted(() -> assertThat(clients.admin()
-                                .examineConsumeStats(group, topic)
+                                .examineConsumeStats(brokerName, topic)
                                 .computeTotalDiff())
                         .isEqualTo(messages));
     }

@@ -68,6 +68,6 @@ final class GrownBackupTest {
     private static void awaitSendsToAll(SendingApplication traffic) {
         Awaitility.await("sends to all broker names")
                 .atMost(USED_WITHIN)
-                .until(() -> traffic.byGroup().keySet().containsAll(NAMES));
+                .until(() -> traffic.byShard().keySet().containsAll(NAMES));
     }
 }

@@ -58,7 +58,7 @@ final class MirrorTest {
     private final String topic = Clients.unique("mirrored");
     private final String group = Clients.unique("reader");
     private final Clients here = new Clients(SharedCluster.namesrv());
-    private final StringWriter told = new StringWriter();
+    private final StringWriter reported = new StringWriter();
     private Clients there;
 
     @BeforeAll
@@ -84,13 +84,13 @@ final class MirrorTest {
 
     private int exitCodeOfMirror(String from, String to) {
         return CommandLineProgram.parserOf(new MirrorCommand())
-                .setErr(new PrintWriter(told, true))
+                .setErr(new PrintWriter(reported, true))
                 .execute("--from", from, "--to", to, "--topics", topic, "--groups", group, "--once");
     }
 
     private void mirror(String from, String to) {
         int code = exitCodeOfMirror(from, to);
-        assertThat(code).as(told.toString()).isEqualTo(ExitCode.DONE);
+        assertThat(code).as(reported.toString()).isEqualTo(ExitCode.DONE);
     }
 
     /// Creates the group, and the topic with one queue in each broker name of the shared cluster.
@@ -234,7 +234,7 @@ final class MirrorTest {
                 .start()) {
             assertThat(exitCodeOfMirror(SharedCluster.namesrv(), full.namesrv()))
                     .isEqualTo(ExitCode.TRY_AGAIN);
-            assertThat(told.toString())
+            assertThat(reported.toString())
                     .contains("the progress of group " + group + " is not copied", "max-consumer-offsets");
         }
     }
@@ -249,7 +249,7 @@ final class MirrorTest {
 
         mirror(elsewhere.namesrv(), SharedCluster.namesrv());
 
-        assertThat(told.toString()).contains("group " + group + " stays at offset 1 of " + topic + " broker-a/0");
+        assertThat(reported.toString()).contains("group " + group + " stays at offset 1 of " + topic + " broker-a/0");
         var first = Connections.admin(SharedCluster.namesrv());
         var queue = new io.trijet.protocol.body.MessageQueue(topic, "broker-a", 0);
         assertThat(first.consumeStats(group))
@@ -292,7 +292,7 @@ final class MirrorTest {
         var listener = new Mirror.Listener() {
             @Override
             public void note(String text) {
-                told.append(text);
+                reported.append(text);
             }
 
             @Override
@@ -305,9 +305,9 @@ final class MirrorTest {
                 var clients = new Clients(first.namesrv());
                 var runtime = new MirrorRuntime()) {
             first.createTopic(topic, 1);
-            var wish = new Mirror.Wish("cut", topic, group, 0, Duration.ofMillis(200));
+            var options = new Mirror.Options("cut", topic, group, 0, Duration.ofMillis(200));
             var end = runtime.start(
-                    new Mirror(wish, site(runtime, first), site(runtime, second), runtime, listener)::run);
+                    new Mirror(options, site(runtime, first), site(runtime, second), runtime, listener)::run);
             TestCluster.await("nothing to wait").until(() -> List.of(0L).equals(waiting.get()));
 
             second.kill("n0");
@@ -341,12 +341,12 @@ final class MirrorTest {
     void a_topic_that_the_source_lacks_and_a_cluster_named_twice_do_not_end_with_success() {
         assertThat(exitCodeOfMirror(SharedCluster.namesrv(), elsewhere.namesrv()))
                 .isEqualTo(ExitCode.NO);
-        assertThat(told.toString()).contains("no topic to copy by the name " + topic);
+        assertThat(reported.toString()).contains("no topic to copy by the name " + topic);
 
         var nodes = SharedCluster.plan().nodes();
         assertThat(exitCodeOfMirror(
                         nodes.getFirst().namesrvAddress(), nodes.getLast().namesrvAddress()))
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(told.toString()).contains("the same cluster");
+        assertThat(reported.toString()).contains("the same cluster");
     }
 }

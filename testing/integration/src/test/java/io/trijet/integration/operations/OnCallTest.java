@@ -131,7 +131,7 @@ final class OnCallTest {
         assertThat(type("trijet group status screens")).contains("broadcasts").doesNotContain("orders");
         assertThat(type("trijet group describe reports")).doesNotContain("cause:");
         assertThat(run("trijet group reset screens --to-end --yes"))
-                .startsWith(ExitCode.REFUSED + "\n")
+                .startsWith(ExitCode.REJECTED + "\n")
                 .contains("broadcasts");
         for (var verb : List.of("status", "describe", "pause"))
             assertThat(run("trijet group " + verb + " nosuch"))
@@ -156,7 +156,7 @@ final class OnCallTest {
     private static void getGoing(List<String> lines) {
         assertThat(type(lines.get(0))).containsPattern("in all: 0 skipped, [1-9][0-9]* repeated");
         assertThat(run("trijet group reset billing --to-end"))
-                .startsWith(ExitCode.REFUSED + "\n")
+                .startsWith(ExitCode.REJECTED + "\n")
                 .contains("nothing was changed");
         assertThat(type("trijet group describe billing")).contains("is stuck");
         assertThat(type(lines.get(1))).containsPattern("in all: [1-9][0-9]* skipped, 0 repeated");

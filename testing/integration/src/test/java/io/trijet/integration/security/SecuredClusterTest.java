@@ -56,7 +56,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SecuredClusterTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(1, Duration.ofMillis(5), OptionalInt.empty());
-    private static final Pattern PLAIN_REFUSED = Pattern.compile("(?m)^trijet_server_client_plain_refused_total (.*)$");
+    private static final Pattern PLAIN_REJECTED =
+            Pattern.compile("(?m)^trijet_server_client_plain_refused_total (.*)$");
     private static final List<String> HOSTS = List.of("localhost", "127.0.0.1");
 
     @TempDir
@@ -118,12 +119,12 @@ final class SecuredClusterTest {
                 cluster.bringBack();
                 var queues = producerOfTwo.fetchPublishMessageQueues("two-orders");
                 admin.deleteUser(broker, "two");
-                requireRefused(producerOfTwo, queues);
+                requireRejected(producerOfTwo, queues);
                 one.stop();
                 Sends.requireNoneFailed(one, 0);
                 requireAll(ones, "one-orders", one);
             }
-            requireRefusedInPlainText(cluster);
+            requireRejectedInPlainText(cluster);
         }
     }
 
@@ -147,7 +148,7 @@ final class SecuredClusterTest {
                 assertThatThrownBy(() -> producer.send(new Message("two-orders", new byte[1])))
                         .hasStackTraceContaining("two-orders");
             }
-            requireRefusedInPlainText(cluster);
+            requireRejectedInPlainText(cluster);
         }
     }
 
@@ -168,9 +169,10 @@ final class SecuredClusterTest {
     }
 
     private void killLeaderAndReplaceCertificate(TestCluster cluster) throws Exception {
-        var before = cluster.leader(cluster.plan().firstGroup());
+        var before = cluster.leader(cluster.plan().firstBrokerName());
         cluster.kill(before.node().name());
-        var next = cluster.awaitLeaderAfter(cluster.plan().firstGroup(), before).node();
+        var next = cluster.awaitLeaderAfter(cluster.plan().firstBrokerName(), before)
+                .node();
         var old = serial(next);
         issuer.issue("node", HOSTS, 30);
         Awaitility.await("the new certificate")
@@ -179,7 +181,7 @@ final class SecuredClusterTest {
     }
 
     /// The user was deleted when the call returned, on every node: none takes another message.
-    private static void requireRefused(DefaultMQProducer producer, List<MessageQueue> queues) {
+    private static void requireRejected(DefaultMQProducer producer, List<MessageQueue> queues) {
         for (var queue : queues)
             assertThatThrownBy(() -> producer.send(new Message(queue.getTopic(), new byte[1]), queue))
                     .as(queue.toString())
@@ -198,24 +200,24 @@ final class SecuredClusterTest {
     }
 
     /// The user may send there with TLS. Without it the node closes the connection, and counts that as the reason.
-    private static void requireRefusedInPlainText(TestCluster cluster) throws Exception {
+    private static void requireRejectedInPlainText(TestCluster cluster) throws Exception {
         var node = cluster.node("n0");
-        double before = plainRefused(node);
+        double before = plainRejected(node);
         try (var plain = Clients.of(node.namesrvAddress(), as("one"))) {
             var producer = plain.producer();
             assertThatThrownBy(() -> producer.send(new Message("one-orders", new byte[1])))
                     .hasRootCauseInstanceOf(RemotingException.class);
         }
-        assertThat(plainRefused(node)).isGreaterThan(before);
+        assertThat(plainRejected(node)).isGreaterThan(before);
     }
 
-    private static double plainRefused(NodePlan node) throws Exception {
+    private static double plainRejected(NodePlan node) throws Exception {
         try (var client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(URI.create("http://" + node.httpAddress() + "/metrics"))
                     .build();
             var page =
                     client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            return Double.parseDouble(PLAIN_REFUSED
+            return Double.parseDouble(PLAIN_REJECTED
                     .matcher(page)
                     .results()
                     .findFirst()

@@ -145,7 +145,7 @@ public final class Application implements AutoCloseable {
 
     /// How many this broker name has acknowledged.
     public long sentTo(String broker) {
-        return sending.byGroup().getOrDefault(broker, 0L);
+        return sending.byShard().getOrDefault(broker, 0L);
     }
 
     /// Waits until so many more were acknowledged by each of these.
@@ -171,22 +171,23 @@ public final class Application implements AutoCloseable {
     }
 
     public List<String> failures() {
-        return told(sending.failed());
+        return reported(sending.failed());
     }
 
     /// The same without the sends that were in flight at this moment of `System.nanoTime`, when a node died. A
     /// client may let those wait for their time-out (docs/failover.md).
     public List<String> failuresNotInFlightAt(long nanos) {
-        return told(sending.failed().filter(sent -> sent.beganNanos() - nanos > 0 || sent.endedNanos() - nanos < 0));
+        return reported(
+                sending.failed().filter(sent -> sent.beganNanos() - nanos > 0 || sent.endedNanos() - nanos < 0));
     }
 
     /// The same without the sends that ended between these moments.
     public List<String> failuresOutside(long fromNanos, long toNanos) {
-        return told(
+        return reported(
                 sending.failed().filter(sent -> sent.endedNanos() - fromNanos < 0 || sent.endedNanos() - toNanos > 0));
     }
 
-    private static List<String> told(Stream<SentMessage> failed) {
+    private static List<String> reported(Stream<SentMessage> failed) {
         return failed.map(sent -> Instant.now().minusNanos(System.nanoTime() - sent.beganNanos()) + " " + sent.why())
                 .toList();
     }
@@ -197,7 +198,7 @@ public final class Application implements AutoCloseable {
                 .filter(SentMessage::isAcknowledged)
                 .map(SentMessage::id)
                 .collect(Collectors.toSet());
-        if (owed.isEmpty()) throw new AssertionError("nothing was acknowledged: " + sending.told());
+        if (owed.isEmpty()) throw new AssertionError("nothing was acknowledged: " + sending.reported());
         Awaitility.await("every acknowledged message to be consumed")
                 .atMost(PATIENCE)
                 .until(() -> owed.stream().filter(id -> !consumed.contains(id)).toList(), List::isEmpty);
@@ -212,7 +213,7 @@ public final class Application implements AutoCloseable {
 
     @Override
     public String toString() {
-        return sending.told() + "; consumed " + consumed.size() + "; by broker name " + sending.byGroup();
+        return sending.reported() + "; consumed " + consumed.size() + "; by broker name " + sending.byShard();
     }
 
     @Override

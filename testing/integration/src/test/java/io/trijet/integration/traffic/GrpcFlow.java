@@ -32,7 +32,7 @@ final class GrpcFlow implements AutoCloseable {
     /// The messages behind a failed one wait for it: a message group gets no more than its consumer can take.
     private static final long ORDERED_PAUSE_MILLIS = 60;
 
-    private static final int MOST_AT_ONCE = 32;
+    private static final int MAX_AT_ONCE = 32;
     private static final Duration INVISIBLE = Duration.ofSeconds(30);
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(2);
     /// For a failed message, and one that a dying node gave out, to come again.
@@ -107,7 +107,7 @@ final class GrpcFlow implements AutoCloseable {
     private void receive(SimpleConsumer consumer) {
         while (!isClosed) {
             try {
-                var answers = consumer.receive(MOST_AT_ONCE, INVISIBLE).stream()
+                var answers = consumer.receive(MAX_AT_ONCE, INVISIBLE).stream()
                         .map(message -> answer(consumer, message))
                         .toList();
                 answers.forEach(CompletableFuture::join);
@@ -158,7 +158,7 @@ final class GrpcFlow implements AutoCloseable {
                 IntStream.range(0, sent()).filter(kind::isDelivered).boxed().collect(Collectors.toSet());
         try {
             Awaitility.await().atMost(PATIENCE).until(() -> {
-                for (var message : reader.receive(MOST_AT_ONCE, INVISIBLE)) {
+                for (var message : reader.receive(MAX_AT_ONCE, INVISIBLE)) {
                     int number = Integer.parseInt(GrpcClients.body(message));
                     if (Ledger.isPoison(number)) missing.remove(number);
                     else ledger.fault("given up after attempt " + message.getDeliveryAttempt() + ": " + number);

@@ -19,7 +19,7 @@ public final class GrpcTraffic implements AutoCloseable {
     private static final int QUEUES = 4;
     /// Enough for a message that fails once and loses an attempt with a dying node. Each further retry comes after a
     /// longer pause, in which the messages behind it wait if they are in order.
-    private static final int MOST_RETRIES = 2;
+    private static final int MAX_RETRIES = 2;
 
     private final List<GrpcFlow> flows = List.of(
             new GrpcFlow(MessageKind.NORMAL, true),
@@ -39,7 +39,7 @@ public final class GrpcTraffic implements AutoCloseable {
         for (var flow : traffic.flows) {
             cluster.createTopic(flow.topic(), QUEUES);
             var settings = JsonObject.builder()
-                    .put("retryMaxTimes", MOST_RETRIES)
+                    .put("retryMaxTimes", MAX_RETRIES)
                     .put("consumeMessageOrderly", flow.isOrdered())
                     .build();
             Connections.admin(cluster.namesrv())

@@ -34,21 +34,19 @@ public final class Sends {
 
     /// From now on at each of them.
     public static void awaitMore(SendingApplication traffic, List<String> groups) {
-        var before = traffic.byGroup();
+        var before = traffic.byShard();
         for (var group : groups) await(() -> count(traffic, group), before.getOrDefault(group, 0L) + SOME, group);
     }
 
     /// No send failed, but for those that the client itself forgets: when a connection breaks and another of its
     /// threads has just made the next one, calls on the old one wait for their whole time (docs/failover.md). That
-    /// happens to at most `mostForgotten`. Clients are patient, so a busy machine fails no send.
-    public static void requireNoneFailed(SendingApplication traffic, int mostForgotten) {
-        assertThat(traffic.failed().map(SentMessage::why))
-                .isSubsetOf(FORGOTTEN)
-                .hasSizeLessThanOrEqualTo(mostForgotten);
+    /// happens to at most `maxForgotten`. Clients are patient, so a busy machine fails no send.
+    public static void requireNoneFailed(SendingApplication traffic, int maxForgotten) {
+        assertThat(traffic.failed().map(SentMessage::why)).isSubsetOf(FORGOTTEN).hasSizeLessThanOrEqualTo(maxForgotten);
     }
 
     private static long count(SendingApplication traffic, String group) {
-        return traffic.byGroup().getOrDefault(group, 0L);
+        return traffic.byShard().getOrDefault(group, 0L);
     }
 
     private static void await(Callable<Long> count, long wanted, String where) {

@@ -17,15 +17,15 @@ final class CompatibilityPageTest {
     void requests_that_the_page_calls_refused_are_not_answered() throws Exception {
         String page = SourceTree.read(SourceTree.root().resolve("docs/compatibility.md"));
         String table = page.substring(page.indexOf("## Unsupported requests"));
-        List<String> refused = table.lines()
+        List<String> rejected = table.lines()
                 .filter(line -> line.startsWith("| `"))
                 .map(line -> line.split("\\|", -1)[1])
                 .flatMap(cell -> CODE.matcher(cell).results())
                 .map(found -> found.group(1))
                 .toList();
 
-        assertThat(refused).hasSizeGreaterThan(30).doesNotHaveDuplicates();
-        for (String name : refused) {
+        assertThat(rejected).hasSizeGreaterThan(30).doesNotHaveDuplicates();
+        for (String name : rejected) {
             int code = RequestCode.class.getField(name).getInt(null);
             assertThat(Command.of(code)).as(name).isEmpty();
         }

@@ -55,7 +55,7 @@ final class SourceTreeRulesTest {
             "CopyBatch.java",
             "Messages.java",
             "MirroredProducer.java",
-            "PlainBodies.java",
+            "BodyDecompressor.java",
             "RequestReader.java");
 
     private static final Pattern PROCESS = Pattern.compile("ProcessBuilder|\\.exec\\(");

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /// All checks of a whole run by name. Each reports only its first few violations.
 public final class Checks {
-    private static final int MOST_OF_ONE = 3;
+    private static final int MAX_OF_ONE = 3;
     private static final SequencedMap<String, Check> ALL = all();
 
     private Checks() {}
@@ -19,7 +19,7 @@ public final class Checks {
         for (Map.Entry<String, Check> each : ALL.entrySet()) {
             var start = found.size();
             each.getValue().check(evidence, what -> {
-                if (found.size() - start < MOST_OF_ONE) found.add(new Violation(each.getKey(), what));
+                if (found.size() - start < MAX_OF_ONE) found.add(new Violation(each.getKey(), what));
             });
         }
         return List.copyOf(found);

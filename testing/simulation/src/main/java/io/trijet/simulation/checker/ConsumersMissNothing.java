@@ -29,7 +29,7 @@ final class ConsumersMissNothing implements Check {
             return queueOffset >= offsets.getFirst() && queueOffset <= offsets.getLast();
         }
 
-        boolean wasToldToPassOver(long queueOffset) {
+        boolean wasAskedToSkip(long queueOffset) {
             return moves.stream().anyMatch(moved -> moved.from() <= queueOffset && queueOffset < moved.to());
         }
     }
@@ -63,7 +63,8 @@ final class ConsumersMissNothing implements Check {
         long expected = pull.from();
         for (var message : pull.messages()) {
             if (message.queueOffset() != expected) {
-                violated.accept(pull.client() + " pulled " + pull.queue() + " from " + pull.from() + " on " + pull.node() + " and got offset " + message.queueOffset() + " instead of " + expected);
+                violated.accept(pull.client() + " pulled " + pull.queue() + " from " + pull.from() + " on "
+                        + pull.node() + " and got offset " + message.queueOffset() + " instead of " + expected);
                 return;
             }
             expected++;
@@ -75,9 +76,10 @@ final class ConsumersMissNothing implements Check {
         long served = evidence.servedFrom(reading.queue.broker());
         for (var message : evidence.anyReplica().of(reading.queue)) {
             long offset = message.queueOffset();
-            boolean wasDeleted = message.position() < served && given.wasToldToPassOver(offset);
+            boolean wasDeleted = message.position() < served && given.wasAskedToSkip(offset);
             if (given.lacks(offset) && !wasDeleted)
-                violated.accept("group " + reading.group + " never received " + message + " of " + reading.queue + ", but received later messages up to " + given.offsets.getLast());
+                violated.accept("group " + reading.group + " never received " + message + " of " + reading.queue
+                        + ", but received later messages up to " + given.offsets.getLast());
         }
     }
 
@@ -86,7 +88,10 @@ final class ConsumersMissNothing implements Check {
                 .acknowledged()
                 .filter(send -> send.queue().equals(reading.queue))
                 .filter(send -> evidence.anyReplica().isDeleted(send.queue(), send.position()))
-                .filter(send -> given.lacks(send.queueOffset()) && !given.wasToldToPassOver(send.queueOffset()))
-                .forEach(send -> violated.accept("group " + reading.group + " never received " + send.id() + " at offset " + send.queueOffset() + " of " + reading.queue + " (since deleted), but received later messages up to " + given.offsets.getLast() + " without being redirected past it"));
+                .filter(send -> given.lacks(send.queueOffset()) && !given.wasAskedToSkip(send.queueOffset()))
+                .forEach(send -> violated.accept(
+                        "group " + reading.group + " never received " + send.id() + " at offset " + send.queueOffset()
+                                + " of " + reading.queue + " (since deleted), but received later messages up to "
+                                + given.offsets.getLast() + " without being redirected past it"));
     }
 }

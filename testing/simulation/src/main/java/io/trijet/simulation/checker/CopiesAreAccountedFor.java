@@ -15,10 +15,11 @@ final class CopiesAreAccountedFor implements Check {
                 .forEach(send -> possible.merge(send.id(), send.outcome() == SendOutcome.FAIL ? 0 : 1, Integer::sum));
         for (var replica : evidence.replicas()) {
             var stored = new ReplicaMessages(replica);
-            possible.forEach((id, most) -> {
+            possible.forEach((id, max) -> {
                 int copies = stored.copies(id);
-                if (copies > most)
-                    violated.accept("message " + id + " is stored " + copies + " times on " + replica.node() + ", but only " + most + " attempts may have stored it");
+                if (copies > max)
+                    violated.accept("message " + id + " is stored " + copies + " times on " + replica.node()
+                            + ", but only " + max + " attempts may have stored it");
             });
         }
     }

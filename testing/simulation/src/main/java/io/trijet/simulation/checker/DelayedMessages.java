@@ -63,10 +63,11 @@ public final class DelayedMessages {
         Set<Long> ended = new HashSet<>();
         for (var ending : endings) {
             if (!ended.add(ending.waitingAt))
-                violated.accept(
-                        "the message at " + ending.waitingAt + " of " + where + " was delivered again at " + ending.position);
+                violated.accept("the message at " + ending.waitingAt + " of " + where + " was delivered again at "
+                        + ending.position);
             if (ending.storeMillis < ending.dueMillis - EARLY_MILLIS)
-                violated.accept("the message at " + ending.waitingAt + " of " + where + " was delivered " + (ending.dueMillis - ending.storeMillis) + " ms early");
+                violated.accept("the message at " + ending.waitingAt + " of " + where + " was delivered "
+                        + (ending.dueMillis - ending.storeMillis) + " ms early");
         }
         delivered.forEach((id, times) -> {
             if (times > 1) violated.accept("message " + id + " was delivered " + times + " times in " + where);

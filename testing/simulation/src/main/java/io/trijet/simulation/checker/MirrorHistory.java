@@ -15,7 +15,7 @@ public final class MirrorHistory {
     public record Sent(String site, String id, long acknowledgedMillis) {}
 
     /// What a mirror from `site` said of a queue: `waiting` is -1 if it did not know.
-    public record Told(
+    public record Reported(
             String site, QueueId queue, long askedMillis, long toldMillis, long waiting, long behindMillis) {}
 
     /// A mirror from `site` that was started with `--once` has ended with success.
@@ -23,7 +23,7 @@ public final class MirrorHistory {
 
     private final Map<String, String> origins = new HashMap<>();
     private final List<Sent> sent = new ArrayList<>();
-    private final List<Told> told = new ArrayList<>();
+    private final List<Reported> reported = new ArrayList<>();
     private final List<Finished> finished = new ArrayList<>();
 
     /// Each id is sent once.
@@ -35,8 +35,8 @@ public final class MirrorHistory {
         sent.add(one);
     }
 
-    public void add(Told one) {
-        told.add(one);
+    public void add(Reported one) {
+        reported.add(one);
     }
 
     public void add(Finished one) {
@@ -51,8 +51,8 @@ public final class MirrorHistory {
         return sent;
     }
 
-    List<Told> told() {
-        return told;
+    List<Reported> reported() {
+        return reported;
     }
 
     List<Finished> finished() {

@@ -47,7 +47,8 @@ public final class MirrorKeepsAll {
         var known = acknowledged.stream()
                 .filter(sent -> originals.containsKey(sent.id()))
                 .toList();
-        for (var told : history.told()) if (told.site().equals(site) && told.waiting() >= 0) checkLag(told, known);
+        for (var reported : history.reported())
+            if (reported.site().equals(site) && reported.waiting() >= 0) checkLag(reported, known);
         for (var end : history.finished())
             if (end.site().equals(site))
                 waiting(known, end.startedMillis(), end.endedMillis())
@@ -74,18 +75,18 @@ public final class MirrorKeepsAll {
         }
     }
 
-    private void checkLag(MirrorHistory.Told told, List<MirrorHistory.Sent> acknowledged) {
-        var waiting = waiting(acknowledged, told.askedMillis(), told.toldMillis())
-                .filter(message -> message.queue().equals(told.queue()))
+    private void checkLag(MirrorHistory.Reported reported, List<MirrorHistory.Sent> acknowledged) {
+        var waiting = waiting(acknowledged, reported.askedMillis(), reported.toldMillis())
+                .filter(message -> message.queue().equals(reported.queue()))
                 .toList();
         long behind = waiting.stream()
-                .mapToLong(message -> told.askedMillis() - message.storedMillis())
+                .mapToLong(message -> reported.askedMillis() - message.storedMillis())
                 .max()
                 .orElse(0);
-        if (told.waiting() < waiting.size() || told.behindMillis() < behind - SLACK_MILLIS)
+        if (reported.waiting() < waiting.size() || reported.behindMillis() < behind - SLACK_MILLIS)
             report(
                     "a mirror's lag is never below the true one",
-                    told + ", but " + waiting.size() + " were waiting, for up to " + behind + " ms");
+                    reported + ", but " + waiting.size() + " were waiting, for up to " + behind + " ms");
     }
 
     /// Acknowledged before the one time, and not copied at the other.

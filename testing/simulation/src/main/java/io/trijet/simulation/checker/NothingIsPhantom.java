@@ -29,7 +29,8 @@ final class NothingIsPhantom implements Check {
             Consumer<String> violated) {
         for (var message : messages) {
             var digest = sent.get(message.id());
-            if (digest == null) violated.accept("message " + message + " was never sent, but found in " + queue + " by " + where);
+            if (digest == null)
+                violated.accept("message " + message + " was never sent, but found in " + queue + " by " + where);
             else if (digest != message.digest())
                 violated.accept(message + " in " + queue + ", found by " + where + ", was sent with digest " + digest);
         }

@@ -107,7 +107,8 @@ public final class PoppedMessages {
         for (var gift : story.gifts) {
             int attempt = gift.given.attempt();
             int unknown = attempt - before - 1;
-            if (unknown < 0) report.accept("delivered twice as attempt " + attempt + ", the second time by " + gift.pop.span());
+            if (unknown < 0)
+                report.accept("delivered twice as attempt " + attempt + ", the second time by " + gift.pop.span());
             else if (unknown > lostBefore(gift.pop))
                 report.accept("attempt " + attempt + " follows " + before + " at " + gift.pop.span());
             if (attempt > attempts) report.accept("attempt " + attempt + " of " + attempts);
@@ -135,7 +136,8 @@ public final class PoppedMessages {
             };
         }
         if (nextNanos < visibleNanos - slackNanos)
-            report.accept("held by " + one.pop.client() + " until " + visibleNanos + " ns, but delivered to " + next.pop.client() + " at " + nextNanos);
+            report.accept("held by " + one.pop.client() + " until " + visibleNanos + " ns, but delivered to "
+                    + next.pop.client() + " at " + nextNanos);
     }
 
     /// Whether only messages that failed as often as they may are among the dead letters. Returns how many there are.
@@ -167,8 +169,8 @@ public final class PoppedMessages {
             for (var message : messages) {
                 var story = of(queue, message.queueOffset());
                 if (!story.mayBeAcknowledged() && !ids.contains(message.id()))
-                    violated.accept(
-                            group + " did not receive " + message + " of " + queue + " until it was acknowledged or dead-lettered: " + story);
+                    violated.accept(group + " did not receive " + message + " of " + queue
+                            + " until it was acknowledged or dead-lettered: " + story);
             }
         });
     }
@@ -189,7 +191,8 @@ public final class PoppedMessages {
                                 .anyMatch(
                                         letter -> letter.id().equals(copy.id()) && letter.position() > copy.position());
                 if (!story.mayBeAcknowledged() && !isDeadAgain)
-                    violated.accept(group + " did not receive the redriven " + copy + " until it was acknowledged or dead-lettered: " + story);
+                    violated.accept(group + " did not receive the redriven " + copy
+                            + " until it was acknowledged or dead-lettered: " + story);
             }
         });
     }

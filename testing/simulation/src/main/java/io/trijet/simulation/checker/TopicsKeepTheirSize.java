@@ -16,7 +16,8 @@ final class TopicsKeepTheirSize implements Check {
             replica.bytes().forEach((broker, bytes) -> {
                 boolean isTooSmall = replica.lacksFirst(broker) && bytes < allowance.keptBytes() - RECORD_BYTES;
                 if (bytes > allowance.keptBytes() || isTooSmall)
-                    violated.accept("the topic uses " + bytes + " bytes of " + broker + " on " + replica.node() + "; its limit is " + allowance.keptBytes());
+                    violated.accept("the topic uses " + bytes + " bytes of " + broker + " on " + replica.node()
+                            + "; its limit is " + allowance.keptBytes());
             });
     }
 }

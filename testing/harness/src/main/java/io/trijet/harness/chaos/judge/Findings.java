@@ -13,27 +13,27 @@ import java.util.Set;
 public final class Findings {
     private static final int NAMED = 5;
 
-    private final Map<BrokenPromise, Long> counts = new EnumMap<>(BrokenPromise.class);
-    private final Map<BrokenPromise, List<String>> examples = new EnumMap<>(BrokenPromise.class);
+    private final Map<ViolationKind, Long> counts = new EnumMap<>(ViolationKind.class);
+    private final Map<ViolationKind, List<String>> examples = new EnumMap<>(ViolationKind.class);
 
-    void add(BrokenPromise check, String what) {
+    void add(ViolationKind check, String what) {
         counts.merge(check, 1L, Long::sum);
         var named = examples.computeIfAbsent(check, _ -> new ArrayList<>());
         if (named.size() < NAMED) named.add(what);
     }
 
-    public long count(BrokenPromise check) {
+    public long count(ViolationKind check) {
         return counts.getOrDefault(check, 0L);
     }
 
     /// The first few, of those checks that counted anything.
-    public Map<BrokenPromise, List<String>> examples() {
+    public Map<ViolationKind, List<String>> examples() {
         return Map.copyOf(examples);
     }
 
     /// Those that counted anything.
-    public Map<BrokenPromise, Long> counts() {
-        return new EnumMap<>(counts.isEmpty() ? new EnumMap<>(BrokenPromise.class) : counts);
+    public Map<ViolationKind, Long> counts() {
+        return new EnumMap<>(counts.isEmpty() ? new EnumMap<>(ViolationKind.class) : counts);
     }
 
     /// Promise of a mode: the findings that it allows.
@@ -42,16 +42,16 @@ public final class Findings {
     /// messages that only the former master had are gone, including those already read from it. In `sync` a master
     /// without a replica acknowledges nothing, but it still reports consumer offsets, and those are gone once
     /// another node is promoted.
-    public record Promise(Set<BrokenPromise> allowed, String text) {
-        private static final Set<BrokenPromise> LOST_WITH_THE_MASTER = EnumSet.of(
-                BrokenPromise.LOST,
-                BrokenPromise.MISPLACED,
-                BrokenPromise.FOUNDED_AND_GONE,
-                BrokenPromise.UNSTABLE_READS,
-                BrokenPromise.ENDS_WENT_BACK,
-                BrokenPromise.OFFSETS_WENT_BACK,
-                BrokenPromise.GAPS,
-                BrokenPromise.NEVER_ASKED);
+    public record Promise(Set<ViolationKind> allowed, String text) {
+        private static final Set<ViolationKind> LOST_WITH_THE_MASTER = EnumSet.of(
+                ViolationKind.LOST,
+                ViolationKind.MISPLACED,
+                ViolationKind.FOUNDED_AND_GONE,
+                ViolationKind.UNSTABLE_READS,
+                ViolationKind.ENDS_WENT_BACK,
+                ViolationKind.OFFSETS_WENT_BACK,
+                ViolationKind.GAPS,
+                ViolationKind.NEVER_ASKED);
 
         /// `isMasterReplaced`: an operator made another node master, or the master's disk was replaced.
         /// `wasMasterAlone`: a master was seen without a replica.
@@ -60,7 +60,8 @@ public final class Findings {
                 return new Promise(LOST_WITH_THE_MASTER, "loss of what only the replaced master had");
             if (mode == ClusterMode.SYNC && isMasterReplaced && wasMasterAlone)
                 return new Promise(
-                        Set.of(BrokenPromise.OFFSETS_WENT_BACK), "loss of consumer offsets reported by a master without a replica");
+                        Set.of(ViolationKind.OFFSETS_WENT_BACK),
+                        "loss of consumer offsets reported by a master without a replica");
             return new Promise(Set.of(), "nothing");
         }
 

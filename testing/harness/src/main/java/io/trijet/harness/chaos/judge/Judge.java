@@ -50,7 +50,7 @@ public final class Judge {
         judge.checkEqual(history.replicas());
         judge.checkEqual(history.orders().replicas());
         judge.checkEqual(history.pops().replicas());
-        if (!history.isIdentical()) judge.findings.add(BrokenPromise.DIFFERENT, "the logs' checksums differ");
+        if (!history.isIdentical()) judge.findings.add(ViolationKind.DIFFERENT, "the logs' checksums differ");
         judge.checkRealTimeOrder();
         judge.checkStreams();
         judge.checkGiven();
@@ -58,8 +58,8 @@ public final class Judge {
         judge.checkSeen();
         OrderJudge.judge(history.orders(), history.sent(), judge.findings);
         history.pops().judge(judge.findings);
-        for (var term : history.contested()) judge.findings.add(BrokenPromise.CONTESTED_TERMS, term);
-        for (var name : history.gone()) judge.findings.add(BrokenPromise.FOUNDED_AND_GONE, name);
+        for (var term : history.contested()) judge.findings.add(ViolationKind.CONTESTED_TERMS, term);
+        for (var name : history.gone()) judge.findings.add(ViolationKind.FOUNDED_AND_GONE, name);
         return judge.findings;
     }
 
@@ -77,7 +77,7 @@ public final class Judge {
             for (var entry : entries) {
                 if (entry.offset() != expected)
                     findings.add(
-                            BrokenPromise.HOLES,
+                            ViolationKind.HOLES,
                             replica.node() + " " + new MessagePlace(queue, entry.offset()) + " after " + expected);
                 expected = entry.offset() + 1;
             }
@@ -99,12 +99,12 @@ public final class Judge {
         var right = other.queues().getOrDefault(queue, List.of());
         if (left.size() != right.size())
             findings.add(
-                    BrokenPromise.DIFFERENT,
+                    ViolationKind.DIFFERENT,
                     queue + ": " + one.node() + " has " + left.size() + ", " + other.node() + " has " + right.size());
         for (int i = 0; i < Math.min(left.size(), right.size()); i++)
             if (!left.get(i).equals(right.get(i)))
                 findings.add(
-                        BrokenPromise.DIFFERENT,
+                        ViolationKind.DIFFERENT,
                         new MessagePlace(queue, left.get(i).offset()) + " on " + one.node() + ", " + other.node());
     }
 
@@ -116,22 +116,22 @@ public final class Judge {
     private void checkSend(Replica replica, SentMessage sent, List<MessagePlace> places) {
         var who = replica.node() + " " + sent.id();
         if (sent.outcome() == AckStatus.FAILED && !places.isEmpty())
-            findings.add(BrokenPromise.FAILED_BUT_STORED, who + " at " + places + ": " + sent.why());
+            findings.add(ViolationKind.FAILED_BUT_STORED, who + " at " + places + ": " + sent.why());
         if (sent.isAcknowledged() && places.isEmpty())
             lacking.computeIfAbsent(sent, _ -> new ArrayList<>()).add(replica.node());
         else if (sent.isAcknowledged() && !places.contains(sent.place().orElseThrow()))
             findings.add(
-                    BrokenPromise.MISPLACED,
+                    ViolationKind.MISPLACED,
                     who + " at " + places + ", acknowledged at " + sent.place().orElseThrow());
         if (places.size() > Math.max(1, sent.attempts()))
             findings.add(
-                    BrokenPromise.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + sent.attempts() + " times");
+                    ViolationKind.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + sent.attempts() + " times");
     }
 
     /// Counts each message once, however many replicas lack it.
     private void checkLost() {
         lacking.forEach((sent, nodes) -> findings.add(
-                BrokenPromise.LOST,
+                ViolationKind.LOST,
                 sent.id() + " at " + sent.place().orElseThrow() + ", missing on " + String.join(", ", nodes)));
     }
 
@@ -158,7 +158,7 @@ public final class Judge {
             for (var sent : queue.reversed()) {
                 if (earliest.endedNanos() - sent.beganNanos() < 0)
                     findings.add(
-                            BrokenPromise.REORDERED, sent.id() + " before " + earliest.id() + " in " + sent.place());
+                            ViolationKind.REORDERED, sent.id() + " before " + earliest.id() + " in " + sent.place());
                 if (sent.endedNanos() - earliest.endedNanos() < 0) earliest = sent;
             }
         }
@@ -171,7 +171,7 @@ public final class Judge {
                 var before = last.merge(sent.id().stream(), sent.id().sequence(), Math::max);
                 if (before > sent.id().sequence())
                     findings.add(
-                            BrokenPromise.UNORDERED_STREAM, sent.id() + " behind " + before + " in " + sent.place());
+                            ViolationKind.UNORDERED_STREAM, sent.id() + " behind " + before + " in " + sent.place());
             }
         }
     }
@@ -180,12 +180,13 @@ public final class Judge {
         for (var given : history.given()) {
             if (given.id().isEmpty() || !given.id().get().equals(log.get(given.place())))
                 findings.add(
-                        BrokenPromise.UNSTABLE_READS,
-                        given.group() + " received " + given.id() + " from " + given.place() + ", which holds " + log.get(given.place()));
+                        ViolationKind.UNSTABLE_READS,
+                        given.group() + " received " + given.id() + " from " + given.place() + ", which holds "
+                                + log.get(given.place()));
             else if (given.group().equals(history.tagged())
                     && !SentMessage.hasTagA(given.id().get()))
                 findings.add(
-                        BrokenPromise.WRONG_TAG,
+                        ViolationKind.WRONG_TAG,
                         given.group() + " got " + given.id().get());
         }
     }
@@ -196,11 +197,11 @@ public final class Judge {
         for (var seen : history.seen()) {
             long end = ends.merge(seen.queue(), seen.end(), Math::max);
             if (end > seen.end())
-                findings.add(BrokenPromise.ENDS_WENT_BACK, seen.queue() + " from " + end + " to " + seen.end());
+                findings.add(ViolationKind.ENDS_WENT_BACK, seen.queue() + " from " + end + " to " + seen.end());
             var key = seen.group() + " in " + seen.queue();
-            long told = committed.merge(key, seen.committed(), Math::max);
-            if (told > seen.committed())
-                findings.add(BrokenPromise.OFFSETS_WENT_BACK, key + " from " + told + " to " + seen.committed());
+            long reported = committed.merge(key, seen.committed(), Math::max);
+            if (reported > seen.committed())
+                findings.add(ViolationKind.OFFSETS_WENT_BACK, key + " from " + reported + " to " + seen.committed());
         }
     }
 
@@ -212,7 +213,7 @@ public final class Judge {
                     continue;
                 var place = sent.place().orElseThrow();
                 if (sent.id().equals(log.get(place)) && !places.contains(place))
-                    findings.add(BrokenPromise.GAPS, group + " never received " + sent.id() + " at " + place);
+                    findings.add(ViolationKind.GAPS, group + " never received " + sent.id() + " at " + place);
             }
         }
     }
@@ -232,7 +233,7 @@ public final class Judge {
             List<SentMessage> sent,
             List<Replica> replicas,
             List<DeliveredMessage> given,
-            List<Seen> seen,
+            List<OffsetObservation> seen,
             List<String> contested,
             List<String> gone,
             boolean wasLeaderAlone,

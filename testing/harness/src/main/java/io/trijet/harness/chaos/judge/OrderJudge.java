@@ -19,9 +19,9 @@ import java.util.Optional;
 
 /// Checks the outcomes of orders and reminders against their sender's decisions. Pure.
 public final class OrderJudge {
-    private static final Duration MOST_EARLY = Duration.ofSeconds(1);
+    private static final Duration MAX_EARLY = Duration.ofSeconds(1);
     /// While its group served others.
-    private static final Duration MOST_LATE = Duration.ofSeconds(2);
+    private static final Duration MAX_LATE = Duration.ofSeconds(2);
     /// Between two acknowledgements of a group that serves.
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(300);
 
@@ -43,7 +43,7 @@ public final class OrderJudge {
         judge.readService(others);
         for (var replica : history.replicas()) judge.checkHeld(replica);
         judge.checkGiven();
-        for (var id : history.unasked()) findings.add(BrokenPromise.NEVER_ASKED, id.toString());
+        for (var id : history.unasked()) findings.add(ViolationKind.NEVER_ASKED, id.toString());
     }
 
     private void readService(List<SentMessage> others) {
@@ -52,8 +52,8 @@ public final class OrderJudge {
             one.place()
                     .ifPresent(at -> times.computeIfAbsent(at.queue().broker(), _ -> new ArrayList<>())
                             .add(one.endedNanos()));
-        times.forEach((group, at) -> acknowledged.put(
-                group, at.stream().mapToLong(Long::longValue).sorted().toArray()));
+        times.forEach((brokerName, at) -> acknowledged.put(
+                brokerName, at.stream().mapToLong(Long::longValue).sorted().toArray()));
     }
 
     // ---- What is stored
@@ -67,12 +67,12 @@ public final class OrderJudge {
     private void checkFate(String node, DeferredMessage message, List<MessagePlace> places) {
         var who = node + " " + message.id();
         if (message.fate() == Fate.DELIVERED && places.isEmpty())
-            findings.add(BrokenPromise.LOST, who + ", committed or due");
+            findings.add(ViolationKind.LOST, who + ", committed or due");
         if (message.fate() == Fate.WITHHELD && !places.isEmpty())
-            findings.add(BrokenPromise.WITHHELD_BUT_STORED, who + " at " + places);
+            findings.add(ViolationKind.WITHHELD_BUT_STORED, who + " at " + places);
         int attempts = Math.max(1, message.sent().attempts());
         if (places.size() > attempts)
-            findings.add(BrokenPromise.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + attempts + " times");
+            findings.add(ViolationKind.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + attempts + " times");
     }
 
     // ---- What consumers were given
@@ -84,7 +84,7 @@ public final class OrderJudge {
         var ids = new HashSet<SentMessageId>();
         for (var given : first.values()) {
             var message = given.id().flatMap(id -> Optional.ofNullable(messages.get(id)));
-            if (message.isEmpty()) findings.add(BrokenPromise.UNSTABLE_READS, given.group() + " got " + given.place());
+            if (message.isEmpty()) findings.add(ViolationKind.UNSTABLE_READS, given.group() + " got " + given.place());
             else {
                 ids.add(message.get().id());
                 checkWanted(given, message.get());
@@ -95,23 +95,25 @@ public final class OrderJudge {
             if (message.fate() == Fate.DELIVERED
                     && OrderApplication.isWanted(message.id())
                     && !ids.contains(message.id()))
-                findings.add(BrokenPromise.GAPS, "the SQL92 consumer never received " + message.id());
+                findings.add(ViolationKind.GAPS, "the SQL92 consumer never received " + message.id());
     }
 
     private void checkWanted(DeliveredMessage given, DeferredMessage message) {
         if (!OrderApplication.isWanted(message.id()))
-            findings.add(BrokenPromise.WRONG_TAG, given.group() + " got " + message.id());
+            findings.add(ViolationKind.WRONG_TAG, given.group() + " got " + message.id());
     }
 
     private void checkTime(DeliveredMessage given, DeferredMessage message) {
         if (message.delay().isZero()) return;
         long early = message.sent().beganNanos() + message.delay().toNanos() - given.atNanos();
-        if (early > MOST_EARLY.toNanos())
-            findings.add(BrokenPromise.EARLY, message.id() + " by " + Duration.ofNanos(early));
+        if (early > MAX_EARLY.toNanos())
+            findings.add(ViolationKind.EARLY, message.id() + " by " + Duration.ofNanos(early));
         long due = message.sent().endedNanos() + message.delay().toNanos();
         var late = served(given.place().queue().broker(), due, storedNanos(given));
-        if (late.compareTo(MOST_LATE) > 0)
-            findings.add(BrokenPromise.LATE, message.id() + " by " + late + " during which its broker name was acknowledging sends");
+        if (late.compareTo(MAX_LATE) > 0)
+            findings.add(
+                    ViolationKind.LATE,
+                    message.id() + " by " + late + " during which its broker name was acknowledging sends");
     }
 
     /// By the consumer's clock. The leader's may be wrong: then the message was there when the consumer got it.
@@ -120,8 +122,8 @@ public final class OrderJudge {
     }
 
     /// For how long a group served within these times.
-    private Duration served(String group, long fromNanos, long toNanos) {
-        var at = acknowledged.getOrDefault(group, new long[0]);
+    private Duration served(String brokerName, long fromNanos, long toNanos) {
+        var at = acknowledged.getOrDefault(brokerName, new long[0]);
         int next = Arrays.binarySearch(at, fromNanos);
         long served = 0;
         long last = fromNanos;

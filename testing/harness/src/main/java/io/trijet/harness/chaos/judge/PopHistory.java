@@ -18,11 +18,11 @@ public record PopHistory(List<SentMessage> sent, List<Replica> replicas, Set<Sen
             var places = replica.places(ids, findings);
             for (var one : sent)
                 if (one.isAcknowledged() && !places.containsKey(one.id()))
-                    findings.add(BrokenPromise.LOST, one.id() + ", sent by gRPC, missing on " + replica.node());
+                    findings.add(ViolationKind.LOST, one.id() + ", sent by gRPC, missing on " + replica.node());
         }
         for (var one : sent)
             if (one.isAcknowledged() && !consumed.contains(one.id()))
-                findings.add(BrokenPromise.GAPS, "the POP consumer never received " + one.id());
-        for (var id : consumed) if (!ids.contains(id)) findings.add(BrokenPromise.PHANTOMS, "popped " + id);
+                findings.add(ViolationKind.GAPS, "the POP consumer never received " + one.id());
+        for (var id : consumed) if (!ids.contains(id)) findings.add(ViolationKind.PHANTOMS, "popped " + id);
     }
 }

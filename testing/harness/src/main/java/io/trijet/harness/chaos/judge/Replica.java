@@ -27,7 +27,7 @@ public record Replica(String node, Map<QueueName, List<Entry>> queues) {
                             .add(place);
                 else
                     findings.add(
-                            BrokenPromise.PHANTOMS,
+                            ViolationKind.PHANTOMS,
                             node + " " + place + entry.id().map(id -> " " + id).orElse(" damaged"));
             }
         });

@@ -115,8 +115,7 @@ public final class Catalogue {
         reasons.put("power cuts at every system call", "covered by the simulator (./trijet sim)");
         reasons.put("monotonic clocks that drift", "covered by the simulator; here they would need a modified kernel");
         reasons.put(
-                "reordered packets",
-                "members use TCP, which restores packet order; the simulator's network reorders");
+                "reordered packets", "members use TCP, which restores packet order; the simulator's network reorders");
         reasons.put("clients partitioned together with their node", "covered by IsolationTest, in network namespaces");
         reasons.put("thousands of waiting consumers", "./trijet bench --beside waiting");
         reasons.put("long garbage collection pauses", "to other nodes they look like pause-leader and starved-leader");

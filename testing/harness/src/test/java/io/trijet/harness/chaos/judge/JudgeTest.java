@@ -30,7 +30,7 @@ final class JudgeTest {
     private final List<Entry> first = new ArrayList<>();
     private final List<Entry> second = new ArrayList<>();
     private final List<DeliveredMessage> given = new ArrayList<>();
-    private final List<Seen> seen = new ArrayList<>();
+    private final List<OffsetObservation> seen = new ArrayList<>();
     private final List<String> contested = new ArrayList<>();
     private final List<String> gone = new ArrayList<>();
     private boolean isIdentical = true;
@@ -80,8 +80,8 @@ final class JudgeTest {
         return new DeliveredMessage(group, place(offset), Optional.of(id(number)), 0, 0);
     }
 
-    private static Seen seen(long committed, long end) {
-        return new Seen(ALL, QUEUE, committed, end);
+    private static OffsetObservation seen(long committed, long end) {
+        return new OffsetObservation(ALL, QUEUE, committed, end);
     }
 
     private Findings judged() {
@@ -119,7 +119,7 @@ final class JudgeTest {
         store(5, 4);
         sent.add(without(4, AckStatus.UNKNOWN));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.HOLES).containsEntry(BrokenPromise.HOLES, 2L);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.HOLES).containsEntry(ViolationKind.HOLES, 2L);
     }
 
     @Test
@@ -129,7 +129,7 @@ final class JudgeTest {
         first.add(entry(4, 4));
         second.add(entry(4, 5));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.DIFFERENT);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.DIFFERENT);
     }
 
     @Test
@@ -137,21 +137,21 @@ final class JudgeTest {
         sent.add(without(4, AckStatus.UNKNOWN));
         first.add(entry(4, 4));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.DIFFERENT);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.DIFFERENT);
     }
 
     @Test
     void logs_with_other_checksums_differ() {
         isIdentical = false;
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.DIFFERENT);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.DIFFERENT);
     }
 
     @Test
     void an_acknowledged_message_that_one_replica_lacks_is_lost() {
         second.removeLast();
 
-        assertThat(judged().count(BrokenPromise.LOST)).isEqualTo(1);
+        assertThat(judged().count(ViolationKind.LOST)).isEqualTo(1);
     }
 
     @Test
@@ -159,8 +159,8 @@ final class JudgeTest {
         first.removeLast();
         second.removeLast();
 
-        assertThat(judged().count(BrokenPromise.LOST)).isEqualTo(1);
-        assertThat(judged().examples().get(BrokenPromise.LOST))
+        assertThat(judged().count(ViolationKind.LOST)).isEqualTo(1);
+        assertThat(judged().examples().get(ViolationKind.LOST))
                 .singleElement()
                 .asString()
                 .endsWith(", not on n0, n1");
@@ -170,7 +170,7 @@ final class JudgeTest {
     void a_message_at_another_place_than_told_is_misplaced() {
         sent.set(3, ok(3, 7));
 
-        assertThat(judged().counts()).containsKey(BrokenPromise.MISPLACED).doesNotContainKey(BrokenPromise.LOST);
+        assertThat(judged().counts()).containsKey(ViolationKind.MISPLACED).doesNotContainKey(ViolationKind.LOST);
     }
 
     @Test
@@ -178,7 +178,7 @@ final class JudgeTest {
         store(4, 3);
         given.add(given(ALL, 4, 3));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.UNEXPLAINED_COPIES);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.UNEXPLAINED_COPIES);
     }
 
     @Test
@@ -197,8 +197,8 @@ final class JudgeTest {
         second.add(new Entry(5, Optional.empty()));
 
         assertThat(judged().counts())
-                .containsOnlyKeys(BrokenPromise.PHANTOMS)
-                .containsEntry(BrokenPromise.PHANTOMS, 4L);
+                .containsOnlyKeys(ViolationKind.PHANTOMS)
+                .containsEntry(ViolationKind.PHANTOMS, 4L);
     }
 
     @Test
@@ -206,7 +206,7 @@ final class JudgeTest {
         sent.add(without(4, AckStatus.FAILED));
         store(4, 4);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.FAILED_BUT_STORED);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.FAILED_BUT_STORED);
     }
 
     @Test
@@ -226,7 +226,7 @@ final class JudgeTest {
         sent.add(at(2, 2, 60));
         sent.add(at(3, 3, 20));
 
-        assertThat(judged().count(BrokenPromise.REORDERED)).isEqualTo(3);
+        assertThat(judged().count(ViolationKind.REORDERED)).isEqualTo(3);
     }
 
     /// SentMessage then, and answered 5 later, by senders that know nothing of each other.
@@ -260,7 +260,7 @@ final class JudgeTest {
                 given.add(new DeliveredMessage(TAGGED, place(entry.offset()), entry.id(), 0, 0));
         }
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.UNORDERED_STREAM);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.UNORDERED_STREAM);
     }
 
     @Test
@@ -269,50 +269,50 @@ final class JudgeTest {
         given.add(given(ALL, 9, 1));
 
         assertThat(judged().counts())
-                .containsOnlyKeys(BrokenPromise.UNSTABLE_READS)
-                .containsEntry(BrokenPromise.UNSTABLE_READS, 2L);
+                .containsOnlyKeys(ViolationKind.UNSTABLE_READS)
+                .containsEntry(ViolationKind.UNSTABLE_READS, 2L);
     }
 
     @Test
     void a_consumer_of_one_tag_gets_no_other() {
         given.add(given(TAGGED, 1, 1));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.WRONG_TAG);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.WRONG_TAG);
     }
 
     @Test
     void the_end_of_a_queue_never_goes_back() {
         seen.add(seen(2, 3));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.ENDS_WENT_BACK);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.ENDS_WENT_BACK);
     }
 
     @Test
     void a_consumers_offset_never_goes_back() {
         seen.add(seen(1, 4));
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.OFFSETS_WENT_BACK);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.OFFSETS_WENT_BACK);
     }
 
     @Test
     void an_acknowledged_message_that_no_consumer_of_a_group_got_is_a_gap() {
         given.removeIf(one -> one.group().equals(ALL) && one.place().offset() == 3);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.GAPS);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.GAPS);
     }
 
     @Test
     void what_was_founded_and_is_not_there_is_gone() {
         gone.add("topic chaos-new-1 on n1");
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.FOUNDED_AND_GONE);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.FOUNDED_AND_GONE);
     }
 
     @Test
     void a_term_with_two_leaders_is_contested() {
         contested.add("broker-a in term 3: n0, n1");
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.CONTESTED_TERMS);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.CONTESTED_TERMS);
     }
 
     @Test
@@ -332,7 +332,7 @@ final class JudgeTest {
         seen.add(seen(1, 4));
         var findings = judged();
 
-        assertThat(findings.counts()).containsOnlyKeys(BrokenPromise.OFFSETS_WENT_BACK);
+        assertThat(findings.counts()).containsOnlyKeys(ViolationKind.OFFSETS_WENT_BACK);
         assertThat(Promise.of(ClusterMode.SYNC, true, true).isKept(findings)).isTrue();
         assertThat(Promise.of(ClusterMode.SYNC, true, false).isKept(findings)).isFalse();
         assertThat(Promise.of(ClusterMode.SYNC, false, true).isKept(findings)).isFalse();

@@ -92,7 +92,7 @@ final class OrderJudgeTest {
         store(OFFER, REMINDER);
         give(1, REMINDER, DELAY_MILLIS);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.LOST, BrokenPromise.GAPS);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.LOST, ViolationKind.GAPS);
     }
 
     @Test
@@ -100,7 +100,7 @@ final class OrderJudgeTest {
         bePunctual();
         store(ROLLED_BACK);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.WITHHELD_BUT_STORED);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.WITHHELD_BUT_STORED);
     }
 
     @Test
@@ -108,7 +108,7 @@ final class OrderJudgeTest {
         bePunctual();
         store(REMINDER);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.UNEXPLAINED_COPIES);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.UNEXPLAINED_COPIES);
     }
 
     @Test
@@ -116,7 +116,7 @@ final class OrderJudgeTest {
         bePunctual();
         give(1, OFFER, 10);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.WRONG_TAG);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.WRONG_TAG);
     }
 
     @Test
@@ -128,7 +128,7 @@ final class OrderJudgeTest {
 
         given.removeLast();
         give(2, REMINDER, DELAY_MILLIS - 1_001);
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.EARLY);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.EARLY);
     }
 
     @Test
@@ -141,7 +141,7 @@ final class OrderJudgeTest {
         assertThat(judged().counts()).isEmpty();
 
         serve(16_000, 18_900);
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.LATE);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.LATE);
     }
 
     @Test
@@ -149,7 +149,7 @@ final class OrderJudgeTest {
         bePunctual();
         unasked.add(COMMITTED);
 
-        assertThat(judged().counts()).containsOnlyKeys(BrokenPromise.NEVER_ASKED);
+        assertThat(judged().counts()).containsOnlyKeys(ViolationKind.NEVER_ASKED);
         assertThat(Promise.of(ClusterMode.ASYNC, true, false).isKept(judged()))
                 .as("it may have been lost with its master")
                 .isTrue();

@@ -24,7 +24,7 @@ final class PopHistoryTest {
         return new SentMessage(id, outcome, Optional.empty(), "", 1, 0, 0, "");
     }
 
-    private static Map<BrokenPromise, Long> judged(Set<SentMessageId> consumed, SentMessageId... stored) {
+    private static Map<ViolationKind, Long> judged(Set<SentMessageId> consumed, SentMessageId... stored) {
         var entries =
                 Arrays.stream(stored).map(id -> new Entry(0, Optional.of(id))).toList();
         var sent = List.of(
@@ -43,9 +43,9 @@ final class PopHistoryTest {
 
     @Test
     void a_message_that_is_lost_or_never_consumed_or_was_never_sent_is_found() {
-        assertThat(judged(Set.of(ONE, TWO), ONE)).containsExactly(Map.entry(BrokenPromise.LOST, 1L));
-        assertThat(judged(Set.of(ONE), ONE, TWO)).containsExactly(Map.entry(BrokenPromise.GAPS, 1L));
+        assertThat(judged(Set.of(ONE, TWO), ONE)).containsExactly(Map.entry(ViolationKind.LOST, 1L));
+        assertThat(judged(Set.of(ONE), ONE, TWO)).containsExactly(Map.entry(ViolationKind.GAPS, 1L));
         var stranger = new SentMessageId("00112233aabb", 300, 9);
-        assertThat(judged(Set.of(ONE, TWO, stranger), ONE, TWO)).containsExactly(Map.entry(BrokenPromise.PHANTOMS, 1L));
+        assertThat(judged(Set.of(ONE, TWO, stranger), ONE, TWO)).containsExactly(Map.entry(ViolationKind.PHANTOMS, 1L));
     }
 }

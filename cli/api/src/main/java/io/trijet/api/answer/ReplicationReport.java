@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.api.answer;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/// A node's report on itself and its broker names: the response of `GET /v1/replication`. `unready` says why clients
+/// should not be sent there, `refusals` what it rejects even so, and `warnings` what needs an operator's attention.
+/// Nodes below feature level 4 report no `zones`.
+public record ReplicationReport(
+        String doors,
+        Optional<String> shutBecause,
+        boolean drained,
+        List<String> unready,
+        List<String> refusals,
+        List<String> warnings,
+        int featureLevel,
+        int newestFeatureLevel,
+        @JsonProperty("groups") List<ShardReport> shards,
+        Optional<ZoneReport> zones) {
+    /// Nodes of version 0.1.0 do not report their feature levels: they support only the first.
+    public ReplicationReport {
+        featureLevel = Math.max(1, featureLevel);
+        newestFeatureLevel = Math.max(1, newestFeatureLevel);
+    }
+
+    /// `ofNodes` has the members whose zone this node knows. `ackZones` is its key, which an operator may have
+    /// `relaxed`.
+    public record ZoneReport(Map<String, String> ofNodes, int ackZones, boolean relaxed) {}
+
+    /// One group, as the node knows it. Ends are positions of its log.
+    public record ShardReport(
+            @JsonProperty("group") String brokerName,
+            String mode,
+            long term,
+            String role,
+            Optional<String> leader,
+            long start,
+            long end,
+            long persistedEnd,
+            long safeEnd,
+            String acknowledgement,
+            String trouble,
+            long cutBytes,
+            long cutMessages,
+            List<Damage> damage,
+            List<Change> changes,
+            List<ReplicaReport> replicas) {
+        public boolean leads() {
+            return role.equals("leader");
+        }
+
+        public Optional<ReplicaReport> replica(String node) {
+            return replicas.stream().filter(row -> row.node().equals(node)).findFirst();
+        }
+    }
+
+    /// A replica of a group. How far it is, only itself and the leader know.
+    public record ReplicaReport(
+            String node,
+            String role,
+            Optional<Long> end,
+            Optional<Long> flushed,
+            Optional<Long> lagBytes,
+            Optional<Boolean> inSync,
+            String state,
+            String reason,
+            long silentMillis) {}
+
+    /// The node led, followed, voted or missed a leader from that moment on, by its own clock. `whom` is the
+    /// leader, or who got its vote: the field `leader` or `votedFor`.
+    public record Change(
+            long atMillis,
+            String change,
+            long term,
+
+            @JsonAlias({LEADER, VOTED_FOR}) @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+            Optional<String> whom,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String why) {
+        private static final String LEADER = "leader";
+        private static final String VOTED_FOR = "votedFor";
+
+        public boolean is(String kind, long inTerm) {
+            return change.equals(kind) && term == inTerm;
+        }
+
+        @JsonAnyGetter
+        Map<String, Optional<String>> named() {
+            return Map.of(change.equals("voted") ? VOTED_FOR : LEADER, whom);
+        }
+    }
+
+    /// A range of the log that the node has lost for now.
+    public record Damage(String file, long position, long until, String why, String remedy) {}
+
+    public static ReplicationReport of(JsonNode answer) {
+        return AnswerJson.read(answer, ReplicationReport.class);
+    }
+
+    public Optional<ShardReport> shard(String name) {
+        return shards.stream().filter(shard -> shard.brokerName().equals(name)).findFirst();
+    }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.takeover;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ClusterAdmin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The rollback of a takeover: directs producers of the old cluster's topics to the old brokers only, while consumers
+/// keep reading from this cluster.
+///
+/// An ordered topic that has moved stays where it is, because another switch would break its order. `routesLast` is how
+/// long producers may use an old route.
+public record TakeoverRollback(InventoryReader old, RemoteCluster own, Duration routesLast) {
+    /// Closes the topics here, and returns their names. First the old name servers alone say so, while what still
+    /// comes is taken: so no send fails.
+    public List<String> begin() throws Failure, InterruptedException {
+        var there = openThere();
+        var open = topics(Permission.READ_WRITE, there);
+        if (!open.isEmpty() && closeRoutes(open)) Thread.sleep(routesLast);
+        change(Permission.READ, open);
+        return open.stream().map(TopicConfig::name).toList();
+    }
+
+    /// Name servers of version 4 close a broker name for all of its topics or for none: false if it has others,
+    /// too.
+    private boolean closeRoutes(List<TopicConfig> topics) throws Failure {
+        var nameServers = old.cluster().present().nameServers();
+        var early = new ArrayList<Address>();
+        for (var nameServer : nameServers) if (old.cluster().isVersion4(nameServer)) early.add(nameServer);
+        if (!early.isEmpty() && hasOthers(topics)) return false;
+        for (var nameServer : nameServers) {
+            if (early.contains(nameServer))
+                for (var broker : old.ours()) new BrokerGate(old.cluster(), broker).wipe(nameServer);
+            else closeRoutes(nameServer, topics);
+        }
+        return true;
+    }
+
+    private void closeRoutes(Address nameServer, List<TopicConfig> topics) throws Failure {
+        for (var topic : topics) {
+            var closed = old.cluster().queues(nameServer, topic.name()).stream()
+                    .filter(queues -> old.ours().contains(queues.brokerName()))
+                    .map(queues -> queues.without(Permission.WRITE))
+                    .toList();
+            old.cluster().register(nameServer, topic.name(), closed);
+        }
+    }
+
+    /// Whether producers send to further topics here.
+    private boolean hasOthers(List<TopicConfig> topics) throws Failure {
+        var admin = new ClusterAdmin(own.nameServers());
+        var system = admin.systemTopics();
+        var names = topics.stream().map(TopicConfig::name).collect(Collectors.toSet());
+        return admin.topics().stream()
+                .filter(topic -> Permission.isWritable(topic.permission()))
+                .map(TopicConfig::name)
+                .anyMatch(name -> !names.contains(name)
+                        && !system.contains(name)
+                        && Names.groupOf(name).isEmpty());
+    }
+
+    /// Opens those that `begin` closed, and returns their names.
+    public List<String> undo() throws Failure, InterruptedException {
+        var there = new HashSet<String>();
+        for (var broker : old.oldLeaders().values()) for (var topic : old.topics(broker)) there.add(topic.name());
+        var closed = topics(Permission.READ, there);
+        change(Permission.READ_WRITE, closed);
+        return closed.stream().map(TopicConfig::name).toList();
+    }
+
+    private List<TopicConfig> topics(int permission, Set<String> among) throws Failure {
+        return new ClusterAdmin(own.nameServers())
+                .topics().stream()
+                        .filter(topic -> among.contains(topic.name()) && topic.permission() == permission)
+                        .toList();
+    }
+
+    private void change(int permission, List<TopicConfig> topics) throws Failure, InterruptedException {
+        own.admin()
+                .putTopicsEverywhere(topics.stream()
+                        .map(topic -> Permissions.with(permission, topic))
+                        .toList());
+    }
+
+    /// Topics that producers find on an old broker. Fails if an old broker is closed.
+    private Set<String> openThere() throws Failure {
+        var open = new HashSet<String>();
+        var closed = new ArrayList<String>();
+        for (var broker : old.oldLeaders().entrySet()) {
+            var writable = old.topics(broker.getValue()).stream()
+                    .filter(topic -> Permission.isWritable(topic.permission()))
+                    .map(TopicConfig::name)
+                    .toList();
+            var found = new BrokerGate(old.cluster(), broker.getKey()).open(writable);
+            if (found.size() < writable.size()) closed.add(broker.getKey());
+            open.addAll(found);
+        }
+        if (!closed.isEmpty())
+            throw new Failure(
+                    ExitCode.REJECTED,
+                    "closed to producers: " + String.join(", ", closed),
+                    "trijet takeover open " + closed.getFirst());
+        return open;
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.wire;
+
+import io.trijet.protocol.Frame;
+import io.trijet.tools.exit.Failure;
+
+/// An error response from a broker or name server.
+public final class ErrorResponse extends Failure {
+    private static final long serialVersionUID = 1;
+
+    private final int responseCode;
+    private final String remark;
+
+    ErrorResponse(int exitCode, int request, Frame answer, String hint) {
+        super(exitCode, "request " + request + " failed with code " + answer.code() + ": " + answer.remark(), hint);
+        responseCode = answer.code();
+        remark = String.valueOf(answer.remark());
+    }
+
+    public int responseCode() {
+        return responseCode;
+    }
+
+    /// The reason in the broker's own words.
+    public String remark() {
+        return remark;
+    }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.backup;
+
+import io.trijet.environment.Disk;
+import io.trijet.storage.CommitLog;
+import io.trijet.storage.DamagePolicy;
+import io.trijet.storage.Log;
+import io.trijet.storage.LogIdentity;
+import io.trijet.storage.LogPoint;
+import io.trijet.storage.StorageConfig;
+import io.trijet.storage.record.RecordKind;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// A blocking view of a shard's log, for commands: each call returns when it is complete. Used by one thread at a time.
+final class BlockingLog implements AutoCloseable {
+    private final LogThread thread;
+    private final CommitLog log;
+
+    private BlockingLog(LogThread thread, CommitLog log) {
+        this.thread = thread;
+        this.log = log;
+    }
+
+    /// A record that is yet to get its place in the log.
+    record NewRecord(RecordKind kind, long term, MemorySegment payload) {}
+
+    /// Opens the log in `shard`, makes it if there is none, and recovers what an interrupted command left.
+    static BlockingLog open(LogThread thread, Disk shard, LogIdentity identity, StorageConfig config)
+            throws IOException {
+        return thread.call(() -> {
+            var context = thread.context(shard);
+            CommitLog.format(context, identity, config);
+            return new BlockingLog(thread, CommitLog.open(context, identity, config, DamagePolicy.REFUSE));
+        });
+    }
+
+    /// The point that the log's first record follows.
+    LogPoint startPoint() throws IOException {
+        return thread.call(log::startPoint);
+    }
+
+    LogPoint last() throws IOException {
+        return thread.call(log::lastPoint);
+    }
+
+    /// Whole records from `position` on, at least one.
+    MemorySegment read(long position, int maxBytes) throws IOException {
+        return thread.call(() -> {
+            try (var view = log.view(position, maxBytes)) {
+                return MemorySegment.ofArray(view.bytes().toArray(ValueLayout.JAVA_BYTE));
+            }
+        });
+    }
+
+    /// Empties the log and has it begin behind `previous`.
+    void beginAt(LogPoint previous) throws IOException {
+        thread.call(() -> {
+            log.resetTo(previous);
+            return previous;
+        });
+    }
+
+    /// Appends whole records as another log has them, if they continue this one. Returns the log's end.
+    long appendCopy(MemorySegment records) throws IOException {
+        return thread.call(() -> {
+            checkRoom(records.byteSize());
+            long end = log.appendCopy(records);
+            log.persist();
+            return end;
+        });
+    }
+
+    /// Appends records under new checksums. Returns the log's end.
+    long append(List<NewRecord> records) throws IOException {
+        return thread.call(() -> {
+            long bytes = 0;
+            for (var record : records) bytes += record.payload().byteSize();
+            checkRoom(bytes * 2);
+            for (var record : records)
+                log.append(
+                        record.kind(),
+                        record.term(),
+                        (int) record.payload().byteSize(),
+                        (target, _) -> target.copyFrom(record.payload()));
+            log.persist();
+            return log.end();
+        });
+    }
+
+    private void checkRoom(long bytes) throws IOException {
+        if (!log.hasRoom(bytes)) throw diskIsFull();
+    }
+
+    static IOException diskIsFull() {
+        return new IOException("the destination disk is full: free up space on it");
+    }
+
+    /// Returns once all of it survives a power cut.
+    void fsync() throws IOException {
+        var fsynced = new CompletableFuture<Long>();
+        thread.call(() -> {
+            long end = log.end();
+            log.onPersisted(new Log.Listener() {
+                @Override
+                public void persisted(long persistedEnd) {
+                    if (persistedEnd >= end) fsynced.complete(persistedEnd);
+                }
+
+                @Override
+                public void failed(IOException why) {
+                    fsynced.completeExceptionally(why);
+                }
+            });
+            if (log.persistedEnd() >= end) fsynced.complete(end);
+            else log.persist();
+            return end;
+        });
+        thread.await(fsynced);
+    }
+
+    /// Deletes whole segments below `position`.
+    void deleteBelow(long position) throws IOException {
+        thread.call(() -> {
+            log.deleteBelow(position);
+            return position;
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        thread.call(() -> {
+            log.close();
+            return true;
+        });
+    }
+}

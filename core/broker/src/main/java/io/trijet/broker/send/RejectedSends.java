@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.send;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.environment.Meter;
+import io.trijet.shard.BrokerMetric;
+import java.util.EnumMap;
+import java.util.Map;
+
+/// Counts the send requests rejected by a rule, by reason. A one-way sender gets no response, so only these counters
+/// show that its messages are lost.
+///
+/// Owned by the shard's lane.
+final class RejectedSends {
+    /// Reason why a send is rejected.
+    enum Reason {
+        TRANSACTIONAL("transactional", BrokerMetric.SENDS_REFUSED_TRANSACTIONAL),
+        DELAYED("delayed", BrokerMetric.SENDS_REFUSED_DELAYED),
+        PRIORITY("priority", BrokerMetric.SENDS_REFUSED_PRIORITY),
+        LITE_TOPIC("liteTopic", BrokerMetric.SENDS_REFUSED_LITE_TOPIC),
+        TOO_LARGE("tooLarge", BrokerMetric.SENDS_REFUSED_TOO_LARGE),
+        OTHER("other", BrokerMetric.SENDS_REFUSED_OTHER);
+
+        private final String word;
+        private final BrokerMetric metric;
+
+        Reason(String word, BrokerMetric metric) {
+            this.word = word;
+            this.metric = metric;
+        }
+    }
+
+    private final Meter meter;
+    private final Map<Reason, Long> counts = new EnumMap<>(Reason.class);
+    private long oneWay;
+
+    RejectedSends(Meter meter) {
+        this.meter = meter;
+    }
+
+    void add(Reason reason, boolean isOneWay) {
+        meter.add(BrokerMetric.SENDS_REFUSED, 1);
+        meter.add(reason.metric, 1);
+        counts.merge(reason, 1L, Long::sum);
+        if (isOneWay) addOneWay();
+    }
+
+    /// Counts a send rejected for lack of capacity. The sender is asked to retry, unless the send is one-way.
+    void addFull(boolean isOneWay) {
+        if (isOneWay) addOneWay();
+    }
+
+    private void addOneWay() {
+        meter.add(BrokerMetric.SENDS_REFUSED_ONE_WAY, 1);
+        oneWay++;
+    }
+
+    void describe(NodeView.Builder view) {
+        for (var reason : Reason.values())
+            view.counter(NodeView.REJECTED_SENDS + reason.word, counts.getOrDefault(reason, 0L));
+        view.counter(NodeView.REJECTED_SENDS + "oneWay", oneWay);
+    }
+}

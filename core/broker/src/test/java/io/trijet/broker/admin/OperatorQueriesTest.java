@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.admin;
+
+import static io.trijet.broker.ConsumerWorld.SECOND;
+import static io.trijet.broker.ConsumerWorld.messages;
+import static io.trijet.broker.ConsumerWorld.pull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ClientLine;
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.message.TagHash;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Queries of `mqadmin` about queues and groups: of five messages a group has consumed two.
+final class OperatorQueriesTest {
+    private final ConsumerWorld world = ConsumerWorld.single();
+    private final ClientLine consumer = world.connect();
+
+    @BeforeEach
+    void a_group_has_consumed_two_of_five_messages() {
+        world.createTopic("T", 1);
+        world.heartbeat(world.leader(), consumer, "c1", "g", "T", "a");
+        for (int i = 0; i < 5; i++) {
+            world.send("T", 0, "hello", i % 2 == 0 ? "TAGS\u0001a\u0002" : "TAGS\u0001b\u0002");
+            world.world.runFor(SECOND);
+        }
+        ask(RequestCode.PULL_MESSAGE, pull("g", "T", 0, 2, 1, 0, null, 1));
+        world.settle();
+    }
+
+    private Frame ask(int code, Fields fields) {
+        return world.ask(world.leader(), consumer, code, fields);
+    }
+
+    private JsonObject body(int code, Fields.Builder fields) {
+        var answer = ask(code, fields.build());
+        assertThat(answer.code()).as(answer.toString()).isZero();
+        return Json.readObject(answer.body());
+    }
+
+    @Test
+    void the_lag_of_all_groups_stands_in_one_table() {
+        var all = body(RequestCode.GET_BROKER_CONSUME_STATS, Fields.builder().add("isOrder", "false"));
+        assertThat(all.number("totalDiff", 0)).isEqualTo(3);
+        assertThat(all.objects("consumeStatsList").getFirst().objects("g")).hasSize(2);
+        var ordered =
+                body(RequestCode.GET_BROKER_CONSUME_STATS, Fields.builder().add("isOrder", "true"));
+        assertThat(ordered.objects("consumeStatsList")).isEmpty();
+    }
+
+    @Test
+    void a_group_is_behind_by_the_age_of_its_next_message() {
+        var times = body(
+                        RequestCode.QUERY_CONSUME_TIME_SPAN,
+                        Fields.builder().add("group", "g").add("topic", "T"))
+                .objects("consumeTimeSpanSet")
+                .getFirst();
+        long first = times.number("minTimeStamp", 0);
+        assertThat(times.number("consumeTimeStamp", 0) - first).isBetween(1_000L, 1_100L);
+        assertThat(times.number("maxTimeStamp", 0) - first).isBetween(4_000L, 4_400L);
+        assertThat(times.number("delayTime", 0)).isBetween(5_000L, 5_400L);
+    }
+
+    @Test
+    void a_consume_queue_is_shown_with_what_a_group_wants_of_it() {
+        var queue = Fields.builder()
+                .add("topic", "T")
+                .add("queueId", 0)
+                .add("index", 1)
+                .add("count", 3)
+                .add("consumerGroup", "g");
+        var found = body(RequestCode.QUERY_CONSUME_QUEUE, queue);
+        assertThat(found.number("maxQueueIndex", 0)).isEqualTo(5);
+        assertThat(found.objects("queueData"))
+                .extracting(entry -> entry.bool("eval", false))
+                .containsExactly(false, true, false);
+        var second = found.objects("queueData").get(1);
+        assertThat(second.number("tagsCode", 0)).isEqualTo(TagHash.of("a"));
+        var message = Fields.builder().add("offset", second.number("physicOffset", 0));
+        assertThat(ask(RequestCode.VIEW_MESSAGE_BY_ID, message.build()).code()).isZero();
+    }
+
+    @Test
+    void one_subscription_of_a_group_is_told() {
+        var wanted = body(
+                RequestCode.QUERY_SUBSCRIPTION_BY_CONSUMER,
+                Fields.builder().add("group", "g").add("topic", "T"));
+        assertThat(wanted.object("subscriptionData").orElseThrow().text("subString"))
+                .hasValue("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE, RequestCode.CLEAN_UNUSED_TOPIC})
+    void cleaning_that_goes_by_itself_is_done(int code) {
+        assertThat(ask(code, Fields.NONE).code()).isZero();
+    }
+
+    private Frame searchByTag(String tag, int max, long begin, long end) {
+        var search = Fields.builder()
+                .add("topic", "T")
+                .add("key", tag)
+                .add("indexType", "T")
+                .add("maxNum", max)
+                .add("beginTimestamp", begin)
+                .add("endTimestamp", end);
+        return ask(RequestCode.QUERY_MESSAGE, search.build());
+    }
+
+    private static List<Long> offsets(Frame answer) {
+        return messages(answer).stream().map(StoredMessage::queueOffset).toList();
+    }
+
+    @Test
+    void messages_are_found_by_tag_the_youngest_first() {
+        var all = searchByTag("a", 32, 0, Long.MAX_VALUE);
+        assertThat(offsets(all)).containsExactly(4L, 2L, 0L);
+        assertThat(offsets(searchByTag("a", 2, 0, Long.MAX_VALUE))).containsExactly(4L, 2L);
+        long second = messages(all).get(1).storeTimestamp();
+        assertThat(offsets(searchByTag("a", 1, 0, second))).containsExactly(2L);
+        assertThat(offsets(searchByTag("b", 32, second, Long.MAX_VALUE))).containsExactly(3L);
+        assertThat(searchByTag("c", 32, 0, Long.MAX_VALUE).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+    }
+
+    @Test
+    void a_tag_is_found_behind_many_messages_without_it() {
+        for (int i = 0; i < 50; i++) world.sendBatch("T", 0, "x ".repeat(100).split(" ", -1));
+        world.settle();
+        assertThat(offsets(searchByTag("a", 32, 0, Long.MAX_VALUE))).containsExactly(4L, 2L, 0L);
+    }
+}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.trijet.protocol.message;
-
-/// Position, offset and store time of a message, assigned by the leader when it appends. Equal on all
-/// replicas.
-public record Placement(long queueOffset, long physicalOffset, long storeTimestamp, WireHost storeHost) {}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.leader;
+
+import java.time.Duration;
+
+/// Throttles a replica that is catching up while no acknowledgement waits for it, so that adding a replica hardly
+/// affects producers. Pure.
+///
+/// Without incoming messages the rate is unlimited. With them it is at least twice the incoming rate; otherwise the
+/// replica would never catch up.
+final class CatchUpThrottle {
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final long LONGEST_LOOK = Duration.ofMinutes(1).toNanos();
+    /// Offset commits alone can write this much, and a catch-up does not disturb them.
+    private static final long QUIET_PER_SECOND = 16 * 1024;
+
+    private final long bytesPerSecond;
+    private long lookedNanos;
+    private long lookedEnd;
+    private long newPerSecond = QUIET_PER_SECOND;
+    private long restsUntil;
+
+    /// `bytesPerSecond` 0: as fast as it can. The log ends at `end`.
+    CatchUpThrottle(long bytesPerSecond, long nowNanos, long end) {
+        this.bytesPerSecond = bytesPerSecond;
+        lookedNanos = nowNanos;
+        lookedEnd = end;
+        restsUntil = nowNanos;
+    }
+
+    /// True if nothing is to be sent now. The log has come to `end`.
+    boolean rests(long nowNanos, long end) {
+        long passed = Math.min(nowNanos - lookedNanos, LONGEST_LOOK);
+        if (passed >= SECOND) {
+            newPerSecond = (end - lookedEnd) * 1_000 / (passed / 1_000_000);
+            lookedNanos = nowNanos;
+            lookedEnd = end;
+        }
+        return nowNanos < restsUntil;
+    }
+
+    void sent(long bytes, long nowNanos) {
+        if (bytesPerSecond == 0 || newPerSecond < QUIET_PER_SECOND) return;
+        long speed = Math.max(bytesPerSecond, 2 * newPerSecond);
+        restsUntil = Math.max(nowNanos, restsUntil) + bytes * 1_000_000 / speed * 1_000;
+    }
+
+    long restsUntil() {
+        return restsUntil;
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class CatchUpThrottleTest {
+    private static final long MIB = 1 << 20;
+    private static final long MILLI = Duration.ofMillis(1).toNanos();
+    private static final int SECONDS = 20;
+
+    /// Bytes a second of a copy that is sent in pieces of a megabyte, beside so many new ones.
+    private static long speed(long limit, long newPerSecond) {
+        long begin = -5_000 * MILLI;
+        var pace = new CatchUpThrottle(limit, begin, 0);
+        long sent = 0;
+        for (long millis = 0; millis < SECONDS * 1_000L; millis++) {
+            long now = begin + millis * MILLI;
+            if (pace.rests(now, newPerSecond * millis / 1_000)) continue;
+            pace.sent(MIB, now);
+            sent += MIB;
+        }
+        return sent / SECONDS;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32, 1, 32", "32, 40, 80", "0, 40, 1000"})
+    void a_copy_has_its_limit_and_twice_what_is_new_at_least(long limit, long newMib, long expected) {
+        assertThat(speed(limit * MIB, newMib * MIB) / MIB).isCloseTo(expected, within(expected / 10 + 2));
+    }
+
+    private static Offset<Long> within(long value) {
+        return Offset.offset(value);
+    }
+
+    @Test
+    void without_new_messages_it_takes_what_it_can() {
+        assertThat(speed(32 * MIB, 2_000) / MIB).isGreaterThan(900);
+    }
+}

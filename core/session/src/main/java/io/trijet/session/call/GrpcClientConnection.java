@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import io.trijet.environment.Address;
+import io.trijet.shard.request.CloseListeners;
+
+/// One network connection of a version 5 client, for state that outlives a call. Any thread.
+public final class GrpcClientConnection {
+    private final Address remote;
+    private final boolean isTls;
+    private final CloseListeners closings = new CloseListeners();
+
+    public GrpcClientConnection(Address remote, boolean isTls) {
+        this.remote = remote;
+        this.isTls = isTls;
+    }
+
+    public Address remote() {
+        return remote;
+    }
+
+    public boolean isTls() {
+        return isTls;
+    }
+
+    public boolean isClosed() {
+        return closings.hasEnded();
+    }
+
+    /// Called by its transport.
+    public void closed() {
+        closings.end();
+    }
+
+    CloseListeners closings() {
+        return closings;
+    }
+}

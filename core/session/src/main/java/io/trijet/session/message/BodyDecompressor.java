@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.message;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.trijet.grpc.wire.Digest;
+import io.trijet.grpc.wire.DigestType;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.StoredMessage;
+import java.io.ByteArrayOutputStream;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
+
+/// Decompresses the bodies of one response: remoting clients compress large bodies in a format that not every gRPC
+/// client can read. A few small bodies can inflate to more than a node's memory, so the remaining budget is tracked.
+public final class BodyDecompressor {
+    static final int MAX_BYTES = 16 << 20;
+
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final int AT_ONCE = 16 << 10;
+
+    private final MessageDigest md5;
+    private int leftBytes = MAX_BYTES;
+
+    public BodyDecompressor() {
+        try {
+            md5 = MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has MD5", e);
+        }
+    }
+
+    /// The bytes must not change afterwards.
+    static ByteString view(MemorySegment bytes) {
+        return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
+    }
+
+    /// MD5, as RocketMQ sends: each client writes a CRC in another way, and takes what it does not recognize for
+    /// corrupted.
+    Digest digest(ByteString body) {
+        md5.update(body.asReadOnlyByteBuffer());
+        return Digest.newBuilder()
+                .setType(DigestType.MD5)
+                .setChecksum(HEX.formatHex(md5.digest()))
+                .build();
+    }
+
+    /// Empty if the body is compressed in an unknown way, or too large for what is left: the client gets it as it is.
+    Optional<ByteString> of(StoredMessage stored) {
+        if ((stored.sysFlag() & MessageSysFlag.COMPRESSED) == 0) return Optional.of(view(stored.body()));
+        var inflater = new Inflater();
+        var all = new ByteArrayOutputStream();
+        try {
+            inflater.setInput(stored.body().toArray(ValueLayout.JAVA_BYTE));
+            var some = new byte[AT_ONCE];
+            while (!inflater.finished()) {
+                int count = inflater.inflate(some);
+                if (count == 0 || all.size() + count > leftBytes) return Optional.empty();
+                all.write(some, 0, count);
+            }
+            return Optional.of(UnsafeByteOperations.unsafeWrap(all.toByteArray()));
+        } catch (DataFormatException _) {
+            return Optional.empty();
+        } finally {
+            leftBytes -= all.size();
+            inflater.end();
+        }
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.quota;
+
+import io.trijet.environment.Clock;
+import io.trijet.environment.Lane;
+import io.trijet.shard.request.PendingRequestLimit;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Requests and responses that are delayed because a quota is exceeded. Any thread may submit them; each resumes on the
+/// lane.
+final class ThrottleQueue {
+    static final int MAX = 10_000;
+    private static final long MAX_BYTES = 16 << 20;
+
+    /// Owned by the lane.
+    private static final class Held {
+        private final Runnable task;
+        private final long bytes;
+        private Lane.Timer timer = () -> {};
+
+        private Held(Runnable task, long bytes) {
+            this.task = task;
+            this.bytes = bytes;
+        }
+    }
+
+    private final Lane lane;
+    private final Clock clock;
+    private final PendingRequestLimit room = new PendingRequestLimit("held-back", MAX, MAX_BYTES);
+    private final Set<Held> held = new LinkedHashSet<>();
+    private volatile boolean isClosed;
+
+    ThrottleQueue(Lane lane, Clock clock) {
+        this.lane = lane;
+        this.clock = clock;
+    }
+
+    /// Runs the task at this time, or once it is released. False if there is no room: then it is the caller's.
+    boolean hold(long untilNanos, long bytes, Runnable task) {
+        if (isClosed || !room.take(bytes)) return false;
+        lane.post(() -> {
+            var one = new Held(task, bytes);
+            held.add(one);
+            one.timer = lane.at(untilNanos, () -> end(one));
+            if (isClosed) end(one);
+        });
+        return true;
+    }
+
+    private void end(Held one) {
+        if (!held.remove(one)) return;
+        one.timer.cancel();
+        room.give(one.bytes);
+        one.task.run();
+    }
+
+    /// Why they were held back is no more: all go on now.
+    void release() {
+        lane.post(() -> List.copyOf(held).forEach(this::end));
+    }
+
+    /// The node is about to stop: nobody waits for nothing, and nobody loses an answer.
+    void close() {
+        isClosed = true;
+        release();
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    int count() {
+        return room.count();
+    }
+
+    long nowNanos() {
+        return clock.nanos();
+    }
+}

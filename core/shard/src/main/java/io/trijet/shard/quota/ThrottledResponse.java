@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.quota;
+
+import io.trijet.environment.Connection;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+
+/// Delays a client's response until a given time.
+final class ThrottledResponse extends AnswerPath {
+    private final ThrottleQueue held;
+    private final long untilNanos;
+
+    ThrottledResponse(Connection client, ThrottleQueue held, long untilNanos) {
+        super(client);
+        this.held = held;
+        this.untilNanos = untilNanos;
+    }
+
+    @Override
+    public void push(MemorySegment bytes) {
+        if (untilNanos - held.nowNanos() > 0) {
+            var own = MemorySegment.ofArray(bytes.toArray(ValueLayout.JAVA_BYTE));
+            if (held.hold(untilNanos, own.byteSize(), () -> client.push(own))) return;
+        }
+        client.push(bytes);
+    }
+
+    /// Answers to sends have no such body: it would be held on to for as long.
+    @Override
+    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+        client.push(head, body, whenDone);
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.quota;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.name.QuotaKind;
+import io.trijet.protocol.name.SettingScope;
+import io.trijet.protocol.name.SettingScope.Kind;
+import io.trijet.world.RecordingMeter;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class QuotaViolationsTest {
+    private final QuotaViolations violations = new QuotaViolations(new RecordingMeter(), 0);
+
+    private static QuotaEntities.Violation violation(String client) {
+        var limits = new QuotaTable.Limits(Map.of(QuotaKind.MESSAGES_IN, 1L));
+        var entity = new QuotaEntities.Entity(new SettingScope(Kind.CLIENT, client), limits, new Usage(0));
+        return new QuotaEntities.Violation(entity, QuotaKind.MESSAGES_IN, 1, null);
+    }
+
+    @Test
+    void one_more_than_can_be_told_apart_has_to_wait_until_another_was_quiet_for_an_hour() {
+        for (int i = 0; i < QuotaViolations.MAX; i++) violations.slowed(violation("c" + i), 0);
+        violations.slowed(violation("new"), 0);
+        assertThat(violations.all())
+                .hasSize(QuotaViolations.MAX)
+                .noneMatch(total -> total.who().name().equals("new"));
+
+        violations.rejected(violation("c7"), QuotaViolations.QUIET_NANOS / 2);
+        violations.slowed(violation("new"), QuotaViolations.QUIET_NANOS);
+
+        assertThat(violations.all())
+                .containsExactly(
+                        new QuotaViolations.Total(new SettingScope(Kind.CLIENT, "c7"), QuotaKind.MESSAGES_IN, 1, 1),
+                        new QuotaViolations.Total(new SettingScope(Kind.CLIENT, "new"), QuotaKind.MESSAGES_IN, 1, 0));
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import io.trijet.environment.Disk.Fsynced;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Optional;
+
+/// Group commit on disk: runs several fsyncs of the log's files concurrently and tracks up to which point the log is
+/// durable.
+///
+/// A round is complete when every segment below its point has been fsynced up to there, in whatever order the fsyncs of
+/// different files complete. The first acknowledgement in a new segment therefore waits for the fsync of the previous
+/// segment. An fsync that began before the log was truncated confirms nothing.
+///
+/// Owned by the log's lane.
+final class FsyncRounds {
+    /// Maximum of rounds under way. Later requests are combined into the next one.
+    static final int MAX_ROUNDS = 32;
+
+    private final StorageContext context;
+    private final Segments segments;
+    private final Outcome outcome;
+    private final ArrayDeque<LogPoint> waiting = new ArrayDeque<>();
+
+    private LogPoint persisted;
+    private long waitingSinceNanos;
+    private long generation;
+    private boolean moreWanted;
+    private boolean stopped;
+
+    /// Callbacks for the result, on the lane.
+    interface Outcome {
+        void reached(LogPoint point);
+
+        void failed(IOException why);
+    }
+
+    FsyncRounds(StorageContext context, Segments segments, LogPoint persisted, Outcome outcome) {
+        this.context = context;
+        this.segments = segments;
+        this.persisted = persisted;
+        this.outcome = outcome;
+    }
+
+    /// Everything before it survives a power cut.
+    LogPoint persisted() {
+        return persisted;
+    }
+
+    /// The log failed: fsyncs in progress confirm nothing. Even if a later fsync succeeds, the failed one may have
+    /// lost bytes.
+    void stop() {
+        stopped = true;
+    }
+
+    /// True while no fsync is in progress that could still fail.
+    boolean isIdle() {
+        return waiting.isEmpty();
+    }
+
+    /// True if fsyncs have been in progress for longer than `nanos` and none of them has completed.
+    boolean isSlow(long nowNanos, long nanos) {
+        return !waiting.isEmpty() && nowNanos - waitingSinceNanos > nanos;
+    }
+
+    /// Changes with each cut, so that callers notice if the log was cut meanwhile.
+    long generation() {
+        return generation;
+    }
+
+    /// Requests that the log become durable up to `end`, the end of the written bytes. Returns how many bytes that
+    /// fsync covers: 0 if one is already in progress or follows later.
+    long ask(LogPoint end) {
+        long asked =
+                waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
+        if (asked >= end.position()) return 0;
+        moreWanted = waiting.size() >= MAX_ROUNDS;
+        if (moreWanted) return 0;
+        if (waiting.isEmpty()) waitingSinceNanos = context.clock().nanos();
+        waiting.add(end);
+        for (var segment : segments.list()) if (segment.needsFsync(end.position())) fsync(segment, end.position());
+        return end.position() - asked;
+    }
+
+    /// True, once, if a request came while too many rounds were under way.
+    boolean takeWanted() {
+        boolean wanted = moreWanted;
+        moreWanted = false;
+        return wanted;
+    }
+
+    /// The log now ends at `end`, or restarts there.
+    void cutTo(LogPoint end, boolean isNewStart) {
+        generation++;
+        waiting.clear();
+        moreWanted = false;
+        if (isNewStart || persisted.position() > end.position()) persisted = end;
+    }
+
+    private void fsync(Segment segment, long end) {
+        long began = context.clock().nanos();
+        long until = Math.min(end, segment.end());
+        long ofGeneration = generation;
+        segment.fsync(until, context.lane(), new Fsynced() {
+            @Override
+            public void done() {
+                context.meter()
+                        .observe(StorageMetric.FSYNC_NANOS, context.clock().nanos() - began);
+                if (ofGeneration == generation) fsynced(segment, until);
+                else context.meter().add(StorageMetric.STALE_FORCES_DROPPED, 1);
+            }
+
+            @Override
+            public void failed(IOException why) {
+                // Its file may have been closed during the fsync.
+                if (!segment.isRetired()) outcome.failed(why);
+            }
+        });
+    }
+
+    private void fsynced(Segment segment, long until) {
+        if (stopped) return;
+        segment.fsynced(until);
+        long contiguous = contiguousEnd();
+        Optional<LogPoint> reached = Optional.empty();
+        while (!waiting.isEmpty() && waiting.getFirst().position() <= contiguous)
+            reached = Optional.of(waiting.removeFirst());
+        if (reached.isEmpty()) return;
+        persisted = reached.get();
+        waitingSinceNanos = context.clock().nanos();
+        outcome.reached(persisted);
+    }
+
+    private long contiguousEnd() {
+        long position = persisted.position();
+        var segment = segments.at(position);
+        while (segment.isPresent()) {
+            position = Math.max(position, segment.get().fsynced());
+            if (position < segment.get().end()) return position;
+            segment = segments.at(position);
+        }
+        return position;
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import io.trijet.environment.Disk;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+
+/// Truncates the log so that no crash can bring the tail back.
+///
+/// First copies the tail to `diverged/`, then lowers the durable mark, so that nothing above the truncation point
+/// counts as damage, then deletes the bytes from the end backwards. Each step is durable before the next, so a crash
+/// leaves the whole old tail, a prefix of it, or none of it.
+final class LogTruncation {
+    private static final int CHUNK_BYTES = 1 << 16;
+
+    private final StorageContext context;
+    private final DivergedLimits limits;
+    private final Disk disk;
+    private final Segments segments;
+    private final DurableMark mark;
+
+    LogTruncation(StorageContext context, DivergedLimits limits, Disk disk, Segments segments, DurableMark mark) {
+        this.context = context;
+        this.limits = limits;
+        this.disk = disk;
+        this.segments = segments;
+        this.mark = mark;
+    }
+
+    void cut(LogPoint point, long oldEnd) throws IOException {
+        try (var files = new SegmentFiles(disk, segments.segmentBytes())) {
+            DivergedTails.keep(context, limits, files, point, oldEnd);
+        }
+        mark.cutTo(point);
+        segments.deleteFrom(point.position());
+        wipe(point.position(), oldEnd);
+        for (var segment : segments.list()) segment.cutTo(point.position());
+    }
+
+    /// Overwrites the rest of the tail in its segment with zeros, the header at the cut first.
+    private void wipe(long position, long oldEnd) throws IOException {
+        var found = segments.at(position);
+        if (found.isEmpty()) return;
+        var segment = found.get();
+        var zeros = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
+        long stop = Math.min(oldEnd, segment.end());
+        for (long at = position; at < stop; at += CHUNK_BYTES)
+            segment.write(at, zeros.asSlice(0, Math.min(CHUNK_BYTES, stop - at)));
+        segment.file().fsync();
+    }
+}

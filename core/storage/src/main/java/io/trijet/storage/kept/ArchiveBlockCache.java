@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.ObjectStorage;
+import io.trijet.storage.CommitLog;
+import io.trijet.storage.StorageContext;
+import io.trijet.storage.StorageMetric;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// An LRU cache of recently read blocks of archived files, in one file on disk. Owned by the shard's lane, which never
+/// blocks: a missing block is fetched asynchronously.
+///
+/// After an object could not be read, it is not requested again for a while, to avoid a tight retry loop.
+final class ArchiveBlockCache {
+    static final int BLOCK_BYTES = 1 << 20;
+    /// The number of blocks to read ahead of the last requested one, since archives are usually read sequentially.
+    static final int AHEAD = 4;
+
+    /// The file's name. One that exists is left from the process before.
+    static final String NAME = "fetched";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ArchiveBlockCache.class);
+    private static final int MAX_BLOCKS = 256;
+    private static final int MAX_UNDER_WAY = 8;
+    private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final StorageContext context;
+    private final ObjectStorage archive;
+    private final CommitLog log;
+    private final KeptMessages kept;
+    private final Consumer<String> whenReported;
+    /// Where each block is in the file, the one that was read last at the end.
+    private final Map<Block, Integer> places = new LinkedHashMap<>(16, 0.75f, true);
+    /// Places of blocks that were wrong.
+    private final ArrayDeque<Integer> free = new ArrayDeque<>();
+
+    private int placeCount;
+    private final Set<Block> underWay = new HashSet<>();
+    /// Objects of which something is wanted that is not being fetched, because so much else is.
+    private final Set<String> putOff = new HashSet<>();
+
+    private final Map<String, Rejection> rejections = new HashMap<>();
+    /// Null until something was fetched.
+    private @Nullable DiskFile file;
+
+    private record Block(String object, long number) {}
+
+    /// Why an object cannot be read until then.
+    private record Rejection(String why, long untilNanos) {}
+
+    /// A requested byte range of an object. Bytes after `end` are not read sequentially.
+    record Wanted(String object, long position, long bytes, long end) {}
+
+    /// `whenReported` receives the name of an object when one of its blocks has arrived, or cannot be fetched for now.
+    ArchiveBlockCache(
+            StorageContext context,
+            ObjectStorage archive,
+            CommitLog log,
+            KeptMessages kept,
+            Consumer<String> whenReported) {
+        this.context = context;
+        this.archive = archive;
+        this.log = log;
+        this.kept = kept;
+        this.whenReported = whenReported;
+    }
+
+    /// Why the object cannot be read now; empty if it can, or if that is not known.
+    Optional<String> rejection(String object) {
+        var known = rejections.get(object);
+        if (known == null) return Optional.empty();
+        if (context.clock().nanos() - known.untilNanos < 0) return Optional.of(known.why);
+        rejections.remove(object);
+        return Optional.empty();
+    }
+
+    /// The bytes, if all are here. Whatever is not, and what comes next, is fetched.
+    Optional<MemorySegment> read(Wanted wanted) throws IOException {
+        long first = wanted.position / BLOCK_BYTES;
+        long last = (wanted.position + wanted.bytes - 1) / BLOCK_BYTES;
+        boolean isHere = true;
+        for (long number = first; number <= last; number++) isHere &= fetch(wanted, number);
+        for (long number = last + 1; number <= last + AHEAD && number * BLOCK_BYTES < wanted.end; number++)
+            fetch(wanted, number);
+        return isHere ? Optional.of(copy(wanted)) : Optional.empty();
+    }
+
+    private MemorySegment copy(Wanted wanted) throws IOException {
+        var source = file;
+        if (source == null) throw new IOException("no block has been fetched");
+        var bytes = MemorySegment.ofArray(new byte[Math.toIntExact(wanted.bytes)]);
+        for (long at = 0; at < wanted.bytes; ) {
+            long position = wanted.position + at;
+            long inBlock = position % BLOCK_BYTES;
+            long size = Math.min(wanted.bytes - at, BLOCK_BYTES - inBlock);
+            var place = places.get(new Block(wanted.object, position / BLOCK_BYTES));
+            if (place == null) throw new IOException("a block was evicted");
+            source.read((long) place * BLOCK_BYTES + inBlock, bytes.asSlice(at, size));
+            at += size;
+        }
+        return bytes;
+    }
+
+    /// True if the block is here.
+    private boolean fetch(Wanted wanted, long number) {
+        var block = new Block(wanted.object, number);
+        if (places.get(block) != null) return true;
+        if (underWay.contains(block) || rejection(wanted.object).isPresent()) return false;
+        if (underWay.size() >= MAX_UNDER_WAY) {
+            putOff.add(wanted.object);
+            return false;
+        }
+        underWay.add(block);
+        long position = number * BLOCK_BYTES;
+        int bytes = (int) Math.min(BLOCK_BYTES, wanted.end - position);
+        archive.get(wanted.object, position, bytes, context.lane(), new ObjectStorage.Answer<>() {
+            @Override
+            public void came(MemorySegment result) {
+                if (!underWay.remove(block)) return;
+                if (result.byteSize() == bytes) take(block, result);
+                else reject(block.object, "it ends prematurely at " + (position + result.byteSize()));
+                reportPutOff();
+            }
+
+            @Override
+            public void failed(IOException why) {
+                if (!underWay.remove(block)) return;
+                reject(block.object, String.valueOf(why.getMessage()));
+                reportPutOff();
+            }
+        });
+        return false;
+    }
+
+    /// There is room for one more.
+    private void reportPutOff() {
+        var all = List.copyOf(putOff);
+        putOff.clear();
+        all.forEach(whenReported);
+    }
+
+    private void take(Block block, MemorySegment bytes) {
+        try {
+            int place = place();
+            if (place < 0) {
+                reject(block.object, "not enough disk space to cache it");
+                return;
+            }
+            var target = file;
+            if (target == null) file = target = kept.disk().create(NAME, 0);
+            target.write((long) place * BLOCK_BYTES, bytes);
+            places.put(block, place);
+            context.meter().add(StorageMetric.ARCHIVE_BYTES_FETCHED, bytes.byteSize());
+            whenReported.accept(block.object);
+        } catch (IOException e) {
+            close();
+            reject(block.object, "cannot cache it on disk: " + e.getMessage());
+        }
+    }
+
+    /// Room for one block; -1 if there is none.
+    private int place() throws IOException {
+        if (!free.isEmpty()) return free.removeFirst();
+        boolean mayGrow = placeCount < MAX_BLOCKS && log.hasSpare(BLOCK_BYTES);
+        if (mayGrow) return placeCount++;
+        var oldest = places.entrySet().iterator();
+        if (!oldest.hasNext()) return -1;
+        int place = oldest.next().getValue();
+        oldest.remove();
+        return place;
+    }
+
+    /// The object is left alone for a while.
+    void reject(String object, String why) {
+        context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
+        LOG.error("archived messages cannot be read object={} why={}", object, why);
+        rejections.put(object, new Rejection(why, context.clock().nanos() + REST_NANOS));
+        whenReported.accept(object);
+    }
+
+    /// What was fetched of the object is wrong.
+    void drop(String object, String why) {
+        places.entrySet().removeIf(known -> {
+            boolean isOfIt = known.getKey().object.equals(object);
+            if (isOfIt) free.add(known.getValue());
+            return isOfIt;
+        });
+        reject(object, why);
+    }
+
+    /// What was fetched is void.
+    void close() {
+        places.clear();
+        free.clear();
+        placeCount = 0;
+        underWay.clear();
+        putOff.clear();
+        var open = file;
+        file = null;
+        if (open == null) return;
+        try {
+            open.close();
+            kept.disk().delete(NAME);
+        } catch (IOException e) {
+            LOG.warn("closing the archive cache file failed why={}", e.toString());
+        }
+    }
+}

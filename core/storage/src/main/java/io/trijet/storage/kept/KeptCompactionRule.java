@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import java.util.List;
+
+/// Decides which kept files are compacted: a file whose topics have different retention periods and have mostly
+/// expired, small adjacent files, which are merged, and files without a key index. Pure.
+///
+/// The files therefore take less than twice the size of the live data, and a message is written at most a few times.
+final class KeptCompactionRule {
+    /// So many small neighbours become one.
+    static final int NEIGHBOURS = 8;
+
+    /// Size of a file's records, and of the messages in it that are served. Not `isInOrder`: it has no index of keys,
+    /// or parts that another file has.
+    record Load(long dataBytes, long servedBytes, boolean isInOrder) {
+        /// Of a file that is damaged, or whose records are in the archive: it stays as it is.
+        static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, true);
+
+        private boolean isWasteful() {
+            return servedBytes < dataBytes / 2;
+        }
+    }
+
+    /// Files from the number `first` on, up to before `end`.
+    record Range(int first, int end) {
+        static final Range NOTHING = new Range(0, 0);
+
+        boolean isEmpty() {
+            return first == end;
+        }
+    }
+
+    private KeptCompactionRule() {}
+
+    /// `maxBytes` is the size of a full file. The last file is left alone if it has keys: it is being continued.
+    static Range find(List<Load> files, long maxBytes) {
+        for (int i = 0; i < files.size(); i++) if (!files.get(i).isInOrder) return new Range(i, i + 1);
+        int small = 0;
+        for (int i = 0; i < files.size() - 1; i++) {
+            if (files.get(i).isWasteful()) return new Range(i, i + 1);
+            small = files.get(i).dataBytes < maxBytes / NEIGHBOURS ? small + 1 : 0;
+            if (small == NEIGHBOURS) return new Range(i + 1 - NEIGHBOURS, i + 1);
+        }
+        return Range.NOTHING;
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.storage.kept.KeptCompactionRule.Load;
+import io.trijet.storage.kept.KeptCompactionRule.Range;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class KeptCompactionRuleTest {
+    private static final long MAX = 800;
+    private static final Load FULL = new Load(800, 700, true);
+    private static final Load SMALL = new Load(99, 90, true);
+
+    @Test
+    void a_file_is_written_again_once_less_than_half_of_it_is_served() {
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 400, true), FULL), MAX)
+                        .isEmpty())
+                .isTrue();
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 399, true), FULL), MAX))
+                .isEqualTo(new Range(1, 2));
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, true)), MAX)
+                        .isEmpty())
+                .as("the last one is left alone")
+                .isTrue();
+    }
+
+    @Test
+    void eight_small_neighbours_become_one() {
+        var files = new ArrayList<>(Collections.nCopies(7, SMALL));
+        files.add(new Load(100, 90, true));
+        files.addAll(Collections.nCopies(8, SMALL));
+        assertThat(KeptCompactionRule.find(files, MAX).isEmpty()).isTrue();
+        files.add(FULL);
+        assertThat(KeptCompactionRule.find(files, MAX)).isEqualTo(new Range(8, 16));
+    }
+
+    @Test
+    void a_file_without_keys_is_written_again_also_the_last() {
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 700, false)), MAX))
+                .isEqualTo(new Range(1, 2));
+    }
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.lab.fault;
+
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.relay.Relays;
+import io.trijet.harness.rounds.Polling.Work;
+import io.trijet.lab.http.LabProblem;
+import io.trijet.lab.watch.LabHistory;
+import io.trijet.lab.watch.State.Fault;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// The currently active faults. Thread-safe. Changes are serialized, and one may take as long as a node takes to start;
+/// reads never block.
+public final class ActiveFaults implements AutoCloseable {
+    public static final int MAXIMUM_ACTIVE = 32;
+
+    private final Optional<Relays> relays;
+    private final Nodes nodes;
+    private final LabHistory memory;
+    private final List<Active> known = new CopyOnWriteArrayList<>();
+    private long count;
+
+    /// Breaks whole nodes and their disks.
+    public interface Nodes {
+        /// A `LabProblem` if it is not known.
+        void requireNode(String name);
+
+        /// What the machine lacks, if such a fault cannot be done here.
+        Optional<String> whyNot(LabFaultKind kind);
+
+        Effect inject(FaultRequest request) throws ClusterException, InterruptedException;
+    }
+
+    /// Effect of a fault on a node: whether it lasts, and how it is undone.
+    public record Effect(BooleanSupplier lasts, Work<ClusterException> healing) {
+        /// For what is done between nodes.
+        private static final Effect NONE = new Effect(() -> true, () -> {});
+    }
+
+    private record Active(Fault fault, FaultRequest wish, Effect effect) {}
+
+    /// A kind that can be chosen, or why it cannot.
+    public record Choice(
+            String kind,
+            String title,
+            Map<String, String> parameters,
+            boolean available,
+            @Nullable String why) {}
+
+    /// Without relays what is between members cannot be broken.
+    public ActiveFaults(Optional<Relays> relays, Nodes nodes, LabHistory memory) {
+        this.relays = relays;
+        this.nodes = nodes;
+        this.memory = memory;
+    }
+
+    public List<Choice> choices() {
+        return Arrays.stream(LabFaultKind.values())
+                .map(kind -> {
+                    var why = whyNot(kind);
+                    return new Choice(
+                            kind.toString(), kind.title(), kind.parameters(), why.isEmpty(), why.orElse(null));
+                })
+                .toList();
+    }
+
+    private Optional<String> whyNot(LabFaultKind kind) {
+        if (kind.place() != LabFaultKind.Place.NETWORK) return nodes.whyNot(kind);
+        return relays.isPresent()
+                ? Optional.empty()
+                : Optional.of("the nodes are connected directly because this lab was started with --no-faults");
+    }
+
+    /// A node that is running again, for whatever reason, is no longer paused or killed; a node that exited no
+    /// longer has a slow disk. The caller that detects this reports it.
+    public List<Fault> active() {
+        for (var one : known) if (!one.effect().lasts().getAsBoolean()) forget(one);
+        return known.stream().map(Active::fault).toList();
+    }
+
+    /// Removes a fault that has ended. Only the first caller reports it.
+    private void forget(Active gone) {
+        if (known.remove(gone)) memory.healed(gone.fault());
+    }
+
+    public synchronized Fault inject(FaultRequest request) throws ClusterException, InterruptedException {
+        var kind = request.kind();
+        var why = whyNot(kind);
+        if (why.isPresent())
+            throw LabProblem.conflict(
+                    kind + " is not available: " + why.get(), "GET /v1/faults lists the available kinds");
+        if (active().size() >= MAXIMUM_ACTIVE) {
+            throw LabProblem.conflict(
+                    MAXIMUM_ACTIVE + " faults are active, which is the limit", "heal some: DELETE /v1/faults");
+        }
+        var fault = fault(request);
+        requireDisk(request);
+        var effect = kind.place() == LabFaultKind.Place.NETWORK ? Effect.NONE : nodes.inject(request);
+        // First: what it leads to is seen by others at once.
+        memory.broken(fault);
+        // Wiping is over when it is done.
+        if (kind == LabFaultKind.WIPE) return fault;
+        known.add(new Active(fault, request, effect));
+        setRelays();
+        return fault;
+    }
+
+    /// A disk is slow or full once, and one that is full is not taken away.
+    private void requireDisk(FaultRequest request) {
+        if (request.kind().place() != LabFaultKind.Place.DISK) return;
+        var once = request.kind() == LabFaultKind.WIPE ? LabFaultKind.FULL_DISK : request.kind();
+        for (var one : known)
+            if (one.wish().kind() == once && one.wish().node().equals(request.node()))
+                throw LabProblem.conflict(
+                        one.fault().text(),
+                        "heal that fault first: DELETE /v1/faults/"
+                                + one.fault().id());
+    }
+
+    private Fault fault(FaultRequest request) {
+        nodes.requireNode(request.node());
+        request.peer().ifPresent(nodes::requireNode);
+        if (request.peer().filter(request.node()::equals).isPresent()) {
+            throw LabProblem.badParameter("node and peer are both " + request.node(), "specify two different nodes");
+        }
+        if (request.kind() == LabFaultKind.CUT && request.peer().isEmpty()) {
+            throw LabProblem.badParameter(
+                    "field 'peer' is missing", "specify the node that should stop receiving from " + request.node());
+        }
+        var numbers = request.numbers();
+        return new Fault(
+                Long.toString(++count),
+                request.kind().toString(),
+                request.node(),
+                request.peer().orElse(null),
+                numbers,
+                System.currentTimeMillis(),
+                request.text());
+    }
+
+    private void setRelays() {
+        relays.ifPresent(all -> all.set(links()));
+    }
+
+    /// What all active faults together do to the bytes from one member to another.
+    Relays.Settings links() {
+        return Relays.Settings.worst(
+                known.stream().<Relays.Settings>map(one -> one.wish()::on).toList());
+    }
+
+    /// Heals one. A `LabProblem` if it is not there.
+    public synchronized int heal(String id) throws ClusterException, InterruptedException {
+        active();
+        for (var one : known) {
+            if (!one.fault().id().equals(id)) continue;
+            heal(one);
+            return 1;
+        }
+        throw new LabProblem(404, "no active fault with id " + id, "GET /v1/faults lists them");
+    }
+
+    public synchronized int healAll() throws ClusterException, InterruptedException {
+        active();
+        var all = new ArrayList<>(known);
+        all.sort(Comparator.comparing(one -> one.wish().kind().place()));
+        for (var one : all) heal(one);
+        return all.size();
+    }
+
+    /// One that cannot be healed stays in the list.
+    private void heal(Active one) throws ClusterException, InterruptedException {
+        one.effect().healing().run();
+        forget(one);
+        setRelays();
+    }
+
+    /// Nothing is passed on any more.
+    @Override
+    public void close() throws IOException {
+        if (relays.isPresent()) relays.get().close();
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.lab.operation;
+
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.lab.http.LabProblem;
+import io.trijet.lab.http.LineStream;
+import io.trijet.lab.http.Reply;
+import io.trijet.lab.http.Waiting;
+import io.trijet.lab.operation.Operation.Work;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/// An operation whose output lines are streamed to the client that started it, and which is cancelled when that client
+/// disconnects.
+///
+/// A disconnect can only be detected by writing. So while there is no output, a space is sent twice a second: JSON
+/// allows white space before a value, so it affects neither line readers nor JSON parsers.
+public record StreamedOperation(Operations operations, String kind, String text, Errand errand) implements Reply {
+    static final int MAX_WAITING = 1_024;
+    private static final Duration BEAT = Duration.ofMillis(500);
+
+    /// Work whose lines are followed. Returns its result.
+    public interface Errand {
+        Object run(Work.Progress progress, ToolRunner.Listener listener) throws Exception;
+    }
+
+    @Override
+    public void write(ServerResponse response) throws Exception {
+        LineStream.answer(response, this::run);
+    }
+
+    private void run(LineStream reader) throws Exception {
+        // An empty one is the end.
+        var lines = new LinkedBlockingQueue<Optional<String>>();
+        var begun = operations.start(kind, text, progress -> {
+            try {
+                return errand.run(progress, line -> put(lines, line));
+            } finally {
+                lines.add(Optional.empty());
+            }
+        });
+        try {
+            pass(lines, reader);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            operations.cancel(begun.id());
+            throw e;
+        }
+        var end = operations.await(begun.id(), Waiting.TO_THE_END);
+        if (end.state() == Operation.State.CANCELLED)
+            throw LabProblem.conflict("the operation was cancelled", "start it again");
+    }
+
+    /// A client that does not read must not block the operation.
+    private static void put(BlockingQueue<Optional<String>> lines, String line) throws IOException {
+        if (lines.size() >= MAX_WAITING)
+            throw new IOException("the client is not reading the output: " + MAX_WAITING + " lines are queued");
+        lines.add(Optional.of(line));
+    }
+
+    private static void pass(BlockingQueue<Optional<String>> lines, LineStream reader)
+            throws IOException, InterruptedException {
+        while (true) {
+            var line = lines.poll(BEAT.toMillis(), TimeUnit.MILLISECONDS);
+            if (line == null) reader.beat();
+            else if (line.isPresent()) reader.line(line.get());
+            else return;
+        }
+    }
+}

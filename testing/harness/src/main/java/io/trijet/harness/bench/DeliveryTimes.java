@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.environment.Address;
+import io.trijet.harness.rounds.Polling;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ClusterAdmin;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+
+/// Measures the latency from a message's acknowledgement to its delivery, with one consumer waiting at the end of each
+/// queue.
+///
+/// Acknowledgements and deliveries are matched by queue and offset, in whichever order they arrive. Thread-safe.
+final class DeliveryTimes implements AutoCloseable {
+    /// For what was acknowledged last.
+    private static final Duration ARRIVES_WITHIN = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final int SIGNIFICANT_DIGITS = 3;
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    private final Map<Place, Map<Long, Moment>> unmatched = new ConcurrentHashMap<>();
+    private final Recorder micros = new Recorder(SIGNIFICANT_DIGITS);
+    private final PullConsumers consumers = new PullConsumers();
+
+    private record Place(String brokerName, int queue) {}
+
+    /// First of a message's two times: its acknowledgement or its delivery.
+    private record Moment(boolean isDelivery, long nanos) {}
+
+    /// Consumers wait at the ends of all queues of the topic when this returns.
+    static DeliveryTimes begin(ClusterAdmin admin, String topic, int queues) throws Failure {
+        var deliveries = new DeliveryTimes();
+        try {
+            for (var leader : admin.leaders().entrySet())
+                for (int queue = 0; queue < queues; queue++)
+                    deliveries.waitAt(leader.getValue(), new Pull(leader.getKey(), topic, queue));
+            return deliveries;
+        } catch (IOException e) {
+            deliveries.close();
+            throw new Failure(
+                    ExitCode.UNREACHABLE,
+                    "a consumer cannot start polling: " + e.getMessage(),
+                    "check ./trijet status",
+                    e);
+        }
+    }
+
+    private void waitAt(Address leader, Pull pull) throws IOException {
+        var client = consumers.connect(leader);
+        var request = Fields.builder()
+                .add("topic", pull.topic())
+                .add("bname", pull.brokerName())
+                .add("queueId", pull.queue())
+                .build();
+        var end = client.ask(RequestCode.GET_MAX_OFFSET, request).fields().get("offset");
+        if (end == null) throw new IOException(leader + " did not return the end offset of queue " + pull.queue());
+        var place = new Place(pull.brokerName(), pull.queue());
+        consumers.start(client, pull, Long.parseLong(end), Pull.PATIENCE, (answer, offset) -> {
+            long next = Pull.next(answer, offset);
+            var now = new Moment(true, System.nanoTime());
+            for (long at = offset; at < next; at++) meet(place, at, now);
+            return next;
+        });
+    }
+
+    /// `messages` with offsets from `firstOffset` are acknowledged now.
+    void acknowledged(String brokerName, int queue, long firstOffset, int messages) {
+        var place = new Place(brokerName, queue);
+        var now = new Moment(false, System.nanoTime());
+        for (int i = 0; i < messages; i++) meet(place, firstOffset + i, now);
+    }
+
+    private void meet(Place place, long offset, Moment moment) {
+        var waiting = unmatched.computeIfAbsent(place, _ -> new ConcurrentHashMap<>());
+        var other = waiting.putIfAbsent(offset, moment);
+        if (other == null) return;
+        waiting.remove(offset);
+        long later = moment.isDelivery() ? moment.nanos() - other.nanos() : other.nanos() - moment.nanos();
+        micros.recordValue(Math.max(0, later) / NANOS_PER_MICRO);
+    }
+
+    /// The delays since the last call, in microseconds; 0 where a message was with the consumer before its
+    /// producer knew that it is safe. Waits a moment for what is still under way.
+    Histogram takeMicros() throws Failure, InterruptedException {
+        Polling.until(ARRIVES_WITHIN, POLL, () -> underWay() == 0);
+        var errors = consumers.errors();
+        if (!errors.isEmpty())
+            throw new Failure(ExitCode.TRY_AGAIN, "a consumer ended: " + errors.getFirst(), "check ./trijet status");
+        return micros.getIntervalHistogram();
+    }
+
+    /// How many are acknowledged and not delivered.
+    long underWay() {
+        return unmatched.values().stream()
+                .flatMap(waiting -> waiting.values().stream())
+                .filter(moment -> !moment.isDelivery())
+                .count();
+    }
+
+    @Override
+    public void close() {
+        consumers.close();
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.cluster;
+
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// The configuration file of one node of a plan, as `trijet server -c` reads it.
+final class NodeConfigFile {
+    /// Small enough that three nodes start at once on a laptop's disk.
+    private static final String SEGMENT_SIZE = "64MiB";
+    private static final String CACHE_BYTES = "64MiB";
+
+    private NodeConfigFile() {}
+
+    /// `members`: as this node reaches them. What `own` says replaces what everyone has, or comes last; a key such as
+    /// `zone@n2` is for that node only.
+    static String text(
+            ClusterPlan plan, NodePlan node, String members, ClusterDirectory.Keys keys, Map<String, String> own) {
+        var settings = new LinkedHashMap<String, Object>();
+        settings.put("cluster", plan.cluster());
+        settings.put("cluster-id", keys.clusterId());
+        settings.put("node", node.name());
+        settings.put("mode", plan.mode().word());
+        settings.put("members", members);
+        settings.put("brokers", plan.brokers());
+        settings.put("groups", String.join(",", plan.brokerNames()));
+        settings.put("flush", plan.flush().name().toLowerCase(Locale.ROOT));
+        settings.put("secret-file", keys.secretFile());
+        settings.put("data", node.data());
+        settings.put("segment-size", SEGMENT_SIZE);
+        settings.put("cache-bytes", CACHE_BYTES);
+        settings.put("broker-listen", node.brokerAddress());
+        var others = node.shards().stream().skip(1).map(String::valueOf);
+        settings.put("group-ports", others.collect(Collectors.joining(",")));
+        settings.put("member-listen", node.memberAddress());
+        settings.put("namesrv-listen", node.namesrvAddress());
+        settings.put("grpc-listen", node.grpcAddress());
+        settings.put("http-listen", node.httpAddress());
+        own.forEach((key, value) -> {
+            if (!key.contains("@")) settings.put(key, value);
+        });
+        own.forEach((key, value) -> {
+            if (key.endsWith("@" + node.name())) settings.put(key.substring(0, key.indexOf('@')), value);
+        });
+        var text = new StringBuilder("# Written by the lab at each start: changes are lost.\n");
+        settings.forEach((key, value) -> text.append(key + " = " + value + "\n"));
+        return text.toString();
+    }
+}

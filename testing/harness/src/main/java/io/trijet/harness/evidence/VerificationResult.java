@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.evidence;
+
+import io.trijet.api.answer.ReplicationReport;
+import io.trijet.api.answer.ReplicationReport.ShardReport;
+import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.NodeApiClient;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.rounds.Polling;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The verdict over the replicas: how many of the acknowledged messages they hold once all are back and in sync. The
+/// worst replica counts.
+///
+/// `replicasIdentical` is null if only one replica was checked.
+public record VerificationResult(
+        long lost,
+        long duplicated,
+        long outOfOrder,
+        @Nullable Boolean replicasIdentical) {
+    private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    public static VerificationResult of(
+            ClusterPlan plan, NodeApiClient http, String topic, List<Acknowledged> acknowledged)
+            throws IOException, InterruptedException {
+        awaitCaughtUp(plan, http);
+        var replicas = plan.nodes().stream().map(ReadBack.Replica::of).toList();
+        return of(replicas, topic, acknowledged, areIdentical(plan, http));
+    }
+
+    /// A follower that is in sync may still be a round trip behind. One that does not catch up is judged as it is.
+    private static void awaitCaughtUp(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
+        var owed = new HashMap<String, Long>();
+        for (var row : rows(plan, http)) owed.merge(row.brokerName(), row.safeEnd(), Math::max);
+        Polling.until(
+                CATCHES_UP_WITHIN,
+                POLL,
+                () -> rows(plan, http).stream()
+                        .allMatch(row -> row.safeEnd() >= owed.getOrDefault(row.brokerName(), 0L)));
+    }
+
+    private static List<ShardReport> rows(ClusterPlan plan, NodeApiClient http)
+            throws IOException, InterruptedException {
+        return accounts(plan, http).values().stream()
+                .flatMap(account -> account.shards().stream())
+                .filter(row -> !row.role().equals("none"))
+                .toList();
+    }
+
+    /// Of this topic and another one in the same logs.
+    public VerificationResult and(VerificationResult other) {
+        return new VerificationResult(
+                lost + other.lost,
+                duplicated + other.duplicated,
+                outOfOrder + other.outOfOrder,
+                Boolean.FALSE.equals(replicasIdentical) ? replicasIdentical : other.replicasIdentical);
+    }
+
+    /// Of replicas whose logs nobody compares, as those of another product.
+    public static VerificationResult of(ReadBack.Replica replica, String topic, List<Acknowledged> acknowledged)
+            throws IOException, InterruptedException {
+        return of(List.of(replica), topic, acknowledged, null);
+    }
+
+    private static VerificationResult of(
+            List<ReadBack.Replica> replicas,
+            String topic,
+            List<Acknowledged> acknowledged,
+            @Nullable Boolean areIdentical)
+            throws IOException, InterruptedException {
+        var expectation = new Expectation(acknowledged);
+        long lost = 0;
+        long duplicated = 0;
+        long outOfOrder = 0;
+        try (var readBack = new ReadBack()) {
+            for (var replica : replicas) {
+                var tally = new ReplicaTally(replica.name(), expectation);
+                readBack.readTopic(
+                        replica,
+                        topic,
+                        expectation.queues(),
+                        (queue, offset, body) -> tally.message(queue, offset, MessageBody.read(body)));
+                var result = tally.result();
+                lost = Math.max(lost, result.lost() + result.misplaced() + result.corrupt());
+                duplicated = Math.max(duplicated, result.duplicated());
+                outOfOrder = Math.max(outOfOrder, result.outOfOrder());
+            }
+        }
+        return new VerificationResult(lost, duplicated, outOfOrder, areIdentical);
+    }
+
+    /// The same of all nodes of a plan, each of which must answer.
+    public static boolean areIdentical(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
+        return areIdentical(http, plan.brokerNames(), accounts(plan, http));
+    }
+
+    private static Map<NodePlan, ReplicationReport> accounts(ClusterPlan plan, NodeApiClient http)
+            throws IOException, InterruptedException {
+        var accounts = new HashMap<NodePlan, ReplicationReport>();
+        for (var node : plan.nodes()) {
+            try {
+                accounts.put(node, http.replication(node));
+            } catch (NodeApiClient.Rejected e) {
+                throw new IOException(node.name() + " did not report its status: " + e.detail(), e);
+            }
+        }
+        return accounts;
+    }
+
+    /// True if the logs of these nodes are equal byte for byte, as far as all have them and know them to be safe.
+    /// `accounts`: what each says in `/v1/replication`.
+    public static boolean areIdentical(
+            NodeApiClient http, Collection<String> brokerNames, Map<NodePlan, ReplicationReport> accounts)
+            throws IOException, InterruptedException {
+        for (var brokerName : brokerNames) {
+            long from = 0;
+            long to = Long.MAX_VALUE;
+            for (var account : accounts.values()) {
+                var row = account.shard(brokerName);
+                from = Math.max(from, row.map(ShardReport::start).orElse(from));
+                to = Math.min(to, row.map(ShardReport::safeEnd).orElse(to));
+            }
+            if (to <= from) continue;
+            var checksums = new HashSet<String>();
+            for (var node : accounts.keySet()) checksums.add(http.checksum(node, brokerName, from, to));
+            if (checksums.size() != 1) return false;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.trial;
+
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.fault.Injection;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+
+/// A fault that a trial has injected: the affected nodes, the shards that they led and in which terms, and the time by
+/// this machine's wall and monotonic clocks. Owned by the trial's thread.
+public final class InjectedFault {
+    private final String what;
+    private final List<NodePlan> nodes;
+    private final SortedMap<String, Long> led;
+    private final Injection injection;
+    private final long atNanos;
+    private final long atMillis;
+    private Optional<Boolean> hasBitten = Optional.empty();
+    private long healedNanos;
+
+    InjectedFault(String what, List<NodePlan> nodes, SortedMap<String, Long> led, Injection injection, long atNanos) {
+        this.what = what;
+        this.nodes = nodes;
+        this.led = led;
+        this.injection = injection;
+        this.atNanos = atNanos;
+        atMillis = System.currentTimeMillis() - millisUntil(System.nanoTime());
+    }
+
+    public String what() {
+        return what;
+    }
+
+    /// The node, or the first of several.
+    public NodePlan node() {
+        return nodes.getFirst();
+    }
+
+    public List<NodePlan> nodes() {
+        return nodes;
+    }
+
+    public SortedMap<String, Long> led() {
+        return led;
+    }
+
+    public long atNanos() {
+        return atNanos;
+    }
+
+    public long atMillis() {
+        return atMillis;
+    }
+
+    public long healedNanos() {
+        return healedNanos;
+    }
+
+    /// How long after the fault that was.
+    public long millisUntil(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nanos - atNanos);
+    }
+
+    /// Whether it had its effect. Looked at once, before it is healed at the latest.
+    public boolean hasBitten() throws ClusterException, IOException, InterruptedException {
+        if (hasBitten.isEmpty()) hasBitten = Optional.of(injection.hasBitten().holds());
+        return hasBitten.get();
+    }
+
+    void heal() throws ClusterException, IOException, InterruptedException {
+        hasBitten();
+        injection.heal().run();
+        healedNanos = System.nanoTime();
+    }
+}

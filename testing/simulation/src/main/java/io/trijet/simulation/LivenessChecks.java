@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.simulation.checker.Violation;
+import java.util.function.BooleanSupplier;
+
+/// Liveness conditions, which must become true within bounded virtual time. A run cannot continue if one does not.
+final class LivenessChecks {
+    /// To ask after every event would cost more than most events.
+    private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
+
+    private final SimulatedCluster cluster;
+
+    LivenessChecks(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void demand(String what, long withinNanos, BooleanSupplier holds) {
+        var world = cluster.world();
+        long endNanos = world.nanos() + withinNanos;
+        while (!holds.getAsBoolean()) {
+            if (world.nanos() >= endNanos)
+                throw new Unmet(
+                        what,
+                        "not within " + withinNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
+            world.runFor(LOOK_NANOS);
+        }
+    }
+
+    /// A demand was not met.
+    static final class Unmet extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final String check;
+
+        Unmet(String check, String what) {
+            super(what);
+            this.check = check;
+        }
+
+        Violation violation() {
+            return new Violation(check, String.valueOf(getMessage()));
+        }
+    }
+}

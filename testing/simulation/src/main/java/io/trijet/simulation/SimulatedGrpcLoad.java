@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.grpc.wire.Message;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.message.ReceiptHandle;
+import io.trijet.protocol.name.QuotaKind;
+import io.trijet.simulation.checker.GroupLedger;
+import io.trijet.simulation.checker.GroupLedger.Delivery;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.Violation;
+import io.trijet.world.SimulatedArchive;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The version 5 applications of a run with `Fault.VERSION_5`: two producers, and two consumers each in a push group, a
+/// simple group under a quota, and an ordered group. Listeners are fast, slow or failing. If the run has users,
+/// unauthorized clients also make calls.
+///
+/// Each acknowledged message must be consumed by each group of its topic, and an ordered group must receive it in
+/// order.
+final class SimulatedGrpcLoad {
+    static final String TOPIC = "v5-tasks";
+
+    private static final String ORDERED_TOPIC = "v5-ledger";
+    private static final List<NodeId> MACHINES = List.of(new NodeId("g0"), new NodeId("g1"));
+    private static final long WITHIN_NANOS = 120 * RunPlan.SECOND;
+
+    /// Longer than a push consumer's first invisible time.
+    private static final long SLOW_NANOS = 30 * RunPlan.SECOND;
+
+    private static final List<GrpcConsumer.Source> SOURCES = List.of(
+            new GrpcConsumer.Source("v5-push", TOPIC, true),
+            new GrpcConsumer.Source("v5-simple", TOPIC, false),
+            new GrpcConsumer.Source("v5-ordered", ORDERED_TOPIC, true));
+
+    private final SimulatedCluster cluster;
+    private final LivenessChecks demands;
+    private final Consumer<String> violated;
+    private final Map<GrpcConsumer.Source, GroupLedger> ledgers = new LinkedHashMap<>();
+    private final List<GrpcClient> clients = new ArrayList<>();
+    private final boolean isPlanned;
+    private Optional<GrpcPayments> payments = Optional.empty();
+    private int sent;
+    private boolean isSending;
+    private boolean isFinishing;
+
+    SimulatedGrpcLoad(SimulatedCluster cluster, LivenessChecks demands, Consumer<Violation> violated) {
+        this.cluster = cluster;
+        this.demands = demands;
+        this.violated = what -> violated.accept(new Violation("version 5 clients", what));
+        isPlanned = cluster.plan().faults().contains(Fault.VERSION_5);
+        for (var source : SOURCES)
+            ledgers.put(source, new GroupLedger(source.group(), isOrdered(source), this.violated));
+    }
+
+    private static boolean isOrdered(GrpcConsumer.Source source) {
+        return source.topic().equals(ORDERED_TOPIC);
+    }
+
+    /// The client machines whose links may be cut.
+    List<NodeId> machines() {
+        return isPlanned ? MACHINES : List.of();
+    }
+
+    /// Before the faults: a group that starts after retention has deleted messages would skip others.
+    void start() {
+        if (!isPlanned) return;
+        create();
+        var consumers = new ArrayList<GrpcConsumer>();
+        for (var machine : MACHINES) {
+            for (var member : cluster.members()) {
+                cluster.network().quality(machine, member.id(), cluster.plan().clients());
+                cluster.network().quality(member.id(), machine, cluster.plan().clients());
+            }
+            ledgers.forEach((source, ledger) -> consumers.add(new GrpcConsumer(
+                            client(machine, source.group()),
+                            source,
+                            (consumer, messages) -> consume(consumer, messages, source, ledger),
+                            violated)
+                    .start()));
+        }
+        demands.demand(
+                "version 5 consumers start",
+                WITHIN_NANOS,
+                () -> consumers.stream().allMatch(GrpcConsumer::hasStarted));
+        send(new GrpcProducer(client(MACHINES.getFirst(), "producer")));
+        payments = Optional.of(new GrpcPayments(client(MACHINES.getLast(), "payer"), id -> owe(TOPIC, id)));
+        payments.get().start(hasWrongClocks());
+        if (SimulatedUsers.areIn(cluster.plan()))
+            clients.addAll(UnauthorizedGrpcClients.start(cluster, MACHINES.getLast(), violated));
+    }
+
+    private void create() {
+        var plan = cluster.plan();
+        var client = new SimulatedClient(cluster, new NodeId("version 5 setup"));
+        var groups = SOURCES.stream()
+                .map(source -> GroupConfig.named(source.group())
+                        .with(JsonObject.builder()
+                                .put("consumeMessageOrderly", isOrdered(source))
+                                .build()));
+        var setup = new TopicSetup(
+                client, List.of(TOPIC, ORDERED_TOPIC), plan.keeping().topicAttributes(), plan.queues(), groups);
+        var quota = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "3")), List.of());
+        for (var machine : MACHINES)
+            setup.add(new SimulatedClient.Ask(
+                    RequestCode.CHANGE_SETTINGS,
+                    Fields.of("scope", "client:v5-simple@" + machine),
+                    quota.encode(),
+                    GrpcClient.TIMEOUT_NANOS));
+        if (cluster.world().random("quota of a group").nextInt(4) == 0)
+            setup.add(new SimulatedClient.Ask(
+                    RequestCode.CHANGE_SETTINGS,
+                    Fields.of("scope", "group:v5-simple"),
+                    new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "5")), List.of()).encode(),
+                    GrpcClient.TIMEOUT_NANOS));
+        if (SimulatedUsers.areIn(plan)) SimulatedUsers.creation().forEach(setup::add);
+        setup.start();
+        demands.demand("what version 5 clients need is created", WITHIN_NANOS, setup::isDone);
+    }
+
+    private GrpcClient client(NodeId machine, String name) {
+        clients.add(new GrpcClient(cluster, machine, name + "@" + machine, SimulatedUsers.worker(cluster.plan())));
+        return clients.getLast();
+    }
+
+    /// Some calls have several messages.
+    private void send(GrpcProducer producer) {
+        isSending = !isFinishing;
+        if (isFinishing) return;
+        var chance = producer.client().chance;
+        var topic = chance.nextBoolean() ? TOPIC : ORDERED_TOPIC;
+        var key = "key-" + chance.nextInt(4);
+        var messages = Stream.generate(() -> GrpcProducer.message(topic, "v5-" + sent++, system -> {
+                    if (topic.equals(ORDERED_TOPIC)) system.setMessageGroup(key);
+                }))
+                .limit(1 + chance.nextInt(3))
+                .toList();
+        producer.send(messages, () -> {
+            messages.forEach(message -> owe(topic, message.getSystemProperties().getMessageId()));
+            producer.client().after(chance.nextLong(400 * RunPlan.MILLI), () -> send(producer));
+        });
+    }
+
+    private void owe(String topic, String id) {
+        ledgers.forEach((source, ledger) -> {
+            if (source.topic().equals(topic)) ledger.sent(id);
+        });
+    }
+
+    static Delivery delivery(Message message) {
+        var system = message.getSystemProperties();
+        var broker = ReceiptHandle.read(system.getReceiptHandle()).orElseThrow().broker();
+        return new Delivery(
+                system.getMessageId(),
+                new QueueId(broker, message.getTopic().getName(), system.getQueueId()),
+                system.getQueueOffset());
+    }
+
+    private void consume(
+            GrpcConsumer consumer, List<Message> messages, GrpcConsumer.Source source, GroupLedger ledger) {
+        cluster.situations().met(Situation.VERSION_5_RECEIVED, messages.size());
+        ledger.delivered(messages.stream().map(SimulatedGrpcLoad::delivery).toList());
+        var chance = consumer.client.chance;
+        var quick = new ArrayList<Message>();
+        for (var message : messages) {
+            var id = message.getSystemProperties().getMessageId();
+            if (!message.getBody()
+                    .equals(GrpcProducer.message(source.topic(), id, _ -> {}).getBody()))
+                violated.accept(id + " has a different body than was sent");
+            if (payments.filter(payer -> payer.isWithheld(id)).isPresent())
+                violated.accept(id + " was delivered although it was recalled or not committed");
+            int habit = isFinishing ? -1 : chance.nextInt(20);
+            if (habit == 0) consumer.fail(message);
+            else if (habit == 1 && source.isPush())
+                consumer.client.after(
+                        chance.nextLong(SLOW_NANOS), () -> acknowledge(consumer, List.of(message), ledger));
+            else quick.add(message);
+        }
+        if (!quick.isEmpty()) acknowledge(consumer, quick, ledger);
+    }
+
+    private static void acknowledge(GrpcConsumer consumer, List<Message> messages, GroupLedger ledger) {
+        messages.forEach(message -> ledger.acknowledging(delivery(message)));
+        consumer.acknowledge(
+                messages,
+                accepted -> accepted.forEach(
+                        message -> ledger.acknowledged(delivery(message).id())));
+    }
+
+    private boolean hasWrongClocks() {
+        var faults = cluster.plan().faults();
+        return faults.contains(Fault.CLOCK_JUMP) || faults.contains(Fault.WRONG_CLOCK);
+    }
+
+    /// After the repair. A new instance answers the remaining checks: the first one may have no stream for minutes.
+    void endTransactions() {
+        payments.ifPresent(payer -> {
+            payer.stop();
+            payer.answerChecksAt(client(MACHINES.getFirst(), "payer"));
+            demands.demand("version 5 transactions finish", WITHIN_NANOS, payer::hasStopped);
+        });
+    }
+
+    /// After the repair. Where a clock was wrong, nobody can say when a message is visible again.
+    void finish() {
+        if (!isPlanned) return;
+        isFinishing = true;
+        cluster.theArchive().ifPresent(SimulatedArchive::heal);
+        demands.demand("the version 5 producer finishes", WITHIN_NANOS, () -> !isSending);
+        if (!hasWrongClocks()) {
+            new GrpcDrill(cluster, demands, violated).run();
+            cluster.world().runUntil(() -> ledgers.values().stream().allMatch(GroupLedger::isDone), WITHIN_NANOS);
+            ledgers.values().forEach(GroupLedger::checkDone);
+        }
+        clients.forEach(GrpcClient::kill);
+    }
+}
