@@ -73,7 +73,7 @@ class ApiClientTest {
                 var client = new ApiClient(false, LONG, as(Optional.empty()))) {
             assertThatThrownBy(() -> client.get(uri("http", server.getLocalPort()), SHORT))
                     .isInstanceOf(HttpTimeoutException.class)
-                    .hasMessageContaining("did not answer within 0.3 s");
+                    .hasMessageContaining("did not respond within 0.3 s");
         }
         for (var caller : callers) caller.close();
     }
@@ -92,7 +92,7 @@ class ApiClientTest {
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             assertThatThrownBy(() -> client.get(uri("https", silent.getLocalPort()), LONG))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessage("nothing answers at https://127.0.0.1:" + silent.getLocalPort());
+                    .hasMessage("cannot connect to https://127.0.0.1:" + silent.getLocalPort());
         }
         for (var caller : callers) caller.close();
     }

@@ -46,6 +46,6 @@ class PemFileTest {
     @Test
     void a_file_without_certificates_is_named() {
         assertThatThrownBy(() -> new PemFile(Path.of("empty.pem"), "nothing").chain())
-                .hasMessage("empty.pem holds no certificate");
+                .hasMessage("empty.pem contains no certificate");
     }
 }

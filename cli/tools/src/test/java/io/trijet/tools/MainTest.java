@@ -110,7 +110,7 @@ final class MainTest {
         for (var command :
                 new String[] {"status", "upgrade", "node drain n0", "leader transfer --to n1", "message dead g"}) {
             assertThat(run((command + " -c " + file).split(" ", -1))).isEqualTo(ExitCode.UNREACHABLE);
-            assertThat(err.toString()).contains("http://127.0.0.1:" + http, "as " + file + " says");
+            assertThat(err.toString()).contains("http://127.0.0.1:" + http, "as configured in " + file);
             err.getBuffer().setLength(0);
         }
         assertThat(run("topic", "list", "-c", directory.resolve("none").toString()))
@@ -201,11 +201,11 @@ final class MainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         send t --delay 5                      | expected a duration such as
-        send t --message-group a --delay 5s   | give --message-group or --delay
+        send t --message-group a --delay 5s   | specify --message-group or --delay
         send t -p KEYS=a                      | KEYS is a system property
         send t -p region=                     | empty name or value
-        send t --stdin --body b               | give one of
-        send t --topic u                      | name one topic
+        send t --stdin --body b               | use only one of
+        send t --topic u                      | specify exactly one topic
         send a.b --body b                     | only letters
         consume t --group a.b                 | only letters
         """)

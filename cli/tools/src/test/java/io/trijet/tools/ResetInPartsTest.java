@@ -26,7 +26,7 @@ final class ResetInPartsTest {
     @Test
     void a_later_part_that_is_rejected_tells_how_many_queues_are_reset() throws IOException {
         assertThat(errorAfter(1))
-                .contains("no leader", OffsetReset.MAX_QUEUES + " of " + QUEUES + " queues are reset")
+                .contains("no leader", OffsetReset.MAX_QUEUES + " of " + QUEUES + " queues were reset")
                 .doesNotContain("nothing was changed");
     }
 

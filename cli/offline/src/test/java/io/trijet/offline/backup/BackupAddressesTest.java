@@ -59,7 +59,7 @@ final class BackupAddressesTest {
         answer("/v1/node", "{\"node\":\"n0\",\"clusterId\":\"c1\",\"addresses\":{\"namesrv\":\"127.0.0.1:7076\"}}");
         assertThat(found("NAMESRV_ADDR", "localhost:7076", url)).containsExactly(url);
         assertThatThrownBy(() -> found("NAMESRV_ADDR", "127.0.0.1:7077", url))
-                .hasMessageContaining("name the nodes to back up with --url");
+                .hasMessageContaining("specify the nodes to back up with --url");
     }
 
     @Test
@@ -68,6 +68,6 @@ final class BackupAddressesTest {
                 new NodeHttp.Access(List.of(), Map.of("TRIJET_URL", "http://127.0.0.1:1")), List.of());
         assertThat(addresses.of(ClusterAddress.parse(url))).containsExactly(url);
         assertThatThrownBy(() -> addresses.of(ClusterAddress.parse("127.0.0.1:7076")))
-                .hasMessageContaining("give --cluster http://");
+                .hasMessageContaining("use --cluster http://");
     }
 }

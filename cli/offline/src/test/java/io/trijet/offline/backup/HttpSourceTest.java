@@ -108,7 +108,7 @@ class HttpSourceTest {
         assertThatThrownBy(() -> source.extent("broker-a", 800))
                 .hasMessageContaining("up to position 500")
                 .hasMessageContaining("up to position 600")
-                .hasMessageContaining("start the nodes that are away")
+                .hasMessageContaining("start the nodes that are down")
                 .hasMessageContaining("back up to an empty directory");
     }
 
@@ -120,7 +120,7 @@ class HttpSourceTest {
             exchange.close();
         });
         assertThatThrownBy(() -> source(Duration.ZERO, alone).confirmedEnd("broker-a"))
-                .hasMessageContaining("reaches no leader of broker-a")
+                .hasMessageContaining("cannot reach a leader of broker-a")
                 .hasMessageContaining("--without-leader");
 
         var led = node("n1", "c1", 700);

@@ -126,7 +126,7 @@ class ExaminationTest {
             var findings = Examination.run(settings(FreePort.next(), member.getLocalPort()), Map.of());
             assertThat(of(findings, Verdict.PROBLEM)).isEmpty();
             assertThat(of(findings, Verdict.OK))
-                    .anySatisfy(text -> assertThat(text).contains("n1 at", "can be reached"));
+                    .anySatisfy(text -> assertThat(text).contains("n1 at", "is reachable"));
         }
     }
 
@@ -138,7 +138,7 @@ class ExaminationTest {
                     "2 voter,127.0.0.1:1,n0 left,127.0.0.1:2,n1 voter,127.0.0.1:" + added.getLocalPort() + ",n2\n");
             var findings = Examination.run(settings(FreePort.next(), FreePort.next()), Map.of());
             assertThat(findings.stream().map(CheckResult::toText))
-                    .anySatisfy(text -> assertThat(text).contains("n2 at", "can be reached"))
+                    .anySatisfy(text -> assertThat(text).contains("n2 at", "is reachable"))
                     .noneMatch(text -> text.contains("n1 at"));
         }
     }
@@ -148,7 +148,7 @@ class ExaminationTest {
         Files.writeString(Files.createDirectory(directory.resolve("data")).resolve(StoredNodes.FILE), "2 vot");
         var findings = Examination.run(settings(FreePort.next(), FreePort.next()), Map.of());
         assertThat(of(findings, Verdict.PROBLEM))
-                .anySatisfy(text -> assertThat(text).contains("NODES is damaged", "another node"));
+                .anySatisfy(text -> assertThat(text).contains("NODES is corrupt", "another node"));
     }
 
     @Test

@@ -77,28 +77,28 @@ final class ClusterFilesTest {
                 "topics: { a: { queues: many } }                     # 1:24: # queues is a number from 1",
                 "topics: { a: { queues: 0 } }                        # 1:24: # queues is a number from 1",
                 "topics: { a: { type: FOFI } }                       # 1:22: # type is NORMAL, FIFO",
-                "topics: { a: {}, a: {} }                            # 1:18: # 'a' is also in line 1",
+                "topics: { a: {}, a: {} }                            # 1:18: # 'a' is already defined on line 1",
                 "topics: [a, b]                                      # 1:9: # expected names with their settings",
                 "topics: { 'a b': {} }                               # 1:11: # only letters, digits and %|_-",
-                "topics: { TBW102: {} }                              # 1:11: # one of the cluster's own",
-                "topics:                                             # 1:1: # write 'topics: {}' if there shall be none",
+                "topics: { TBW102: {} }                              # 1:11: # is a system topic",
+                "topics:                                             # 1:1: # write 'topics: {}' if there should be none",
                 "groups: { g: { consumes: perhaps } }                # 1:26: # consumes is true or false",
-                "users: { u: { policies: { 'Topic:a*': {} } } }      # 1:27: # either allows or denies",
-                "users: { u: { policies: { 'Topc:a': { allow: Pub } } } } # 1:27: # a resource is written Topic:name",
-                "users: { u: { policies: { 'Topic:a': { allow: Send } } } } # 1:27: # an action is All, Pub",
+                "users: { u: { policies: { 'Topic:a*': {} } } }      # 1:27: # must either allow or deny",
+                "users: { u: { policies: { 'Topc:a': { allow: Pub } } } } # 1:27: # a resource must be Topic:name",
+                "users: { u: { policies: { 'Topic:a': { allow: Send } } } } # 1:27: # an action must be All, Pub",
                 "users: { u: { policies: { 'Topic:a': { alow: Pub } } } } # 1:40: # did you mean 'allow'?",
-                "users: { u: { secret: 'x${A}' } }                   # 1:23: # one ${NAME} alone",
-                "users: { u: { roles: { a: b } } }                   # 1:22: # roles is a list of names",
+                "users: { u: { secret: 'x${A}' } }                   # 1:23: # a single ${NAME}",
+                "users: { u: { roles: { a: b } } }                   # 1:22: # roles must be a list of names",
                 "roles: { r: { super: true } }                       # 1:15: # there are policies, default-policies",
-                "quotas: { team-a: { in: 1/s } }                     # 1:11: # write user:NAME",
+                "quotas: { team-a: { in: 1/s } }                     # 1:11: # use user:NAME",
                 "quotas: { user:a: { inn: 1/s } }                    # 1:21: # did you mean 'in'?",
                 "quotas: { user:a: { in: 5KB/s } }                   # 1:25: # such as 1000/s",
-                "settings: { user:a: { retention: 1h } }             # 1:13: # write cluster or node:NAME",
+                "settings: { user:a: { retention: 1h } }             # 1:13: # use cluster or node:NAME",
                 "settings: { cluster: { retention: [1h] } }          # 1:35: # retention is a text",
                 "topics: { a: { retention: 90m } }                   # 1:27: # a number of hours or days",
                 "topics: { a: { <<: 4 } }                            # 1:20: # expected settings of topic a",
                 "topics: { '%DLQ%g': { queues: 2 } }                 # 1:23: # there are retention, retention-size",
-                "topics: { '%RETRY%g': {} }                          # 1:11: # one of the cluster's own",
+                "topics: { '%RETRY%g': {} }                          # 1:11: # is a system topic",
                 "quotas: { user:a: { out-bytes: 50Mb/s } }           # 1:32: # Mb would be bits",
                 "topics: { a: { queues: 4 }                          # 2:1: # expected"
             })
@@ -127,7 +127,7 @@ final class ClusterFilesTest {
         assertThat(all.groups()).containsOnlyKeys("a-readers");
         var again = write("again.yml", "topics:\n  b-orders: {}\n");
         assertThatThrownBy(() -> read(again, directory.resolve("team-b.yml")))
-                .hasMessageContaining("team-b.yml:1:11: 'b-orders' is also at " + again + ":2:3");
+                .hasMessageContaining("team-b.yml:1:11: 'b-orders' is already defined at " + again + ":2:3");
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ final class ClusterFilesTest {
         var users = read(file).users();
         assertThat(user(users, "a").secret()).contains("in-a-file");
         assertThat(user(users, "b").secret()).isEmpty();
-        assertThat(user(users, "b").secretTrouble()).contains("there is no");
+        assertThat(user(users, "b").secretTrouble()).contains("file not found");
         assertThat(user(users, "a").toString()).doesNotContain("in-a-file");
     }
 

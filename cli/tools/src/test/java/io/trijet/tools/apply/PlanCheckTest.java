@@ -83,7 +83,7 @@ final class PlanCheckTest {
         topics: { a: { queues: 17 } }                  | 1:24 | at most 16 queues
         topics: { a: { read-queues: 17 } }             | 1:29 | at most 16 queues
         topics: { a: { retention: 40000d } }           | 1:27 | at most 99 years
-        topics: { broker-a: {} }                       | 1:11 | one of the cluster's own
+        topics: { broker-a: {} }                       | 1:11 | is a system topic
         topics: { a: {}, b: {}, c: {} }                | 1:25 | max-topics is 4
         { groups: { g: {} }, topics: { a: {}, b: {} } } | 1:39 | max-topics is 4
         groups: { g: {}, h: {} }                       | 1:18 | max-subscription-groups is 2
@@ -159,8 +159,8 @@ final class PlanCheckTest {
                 """).notes();
         assertThat(notes)
                 .containsExactly(
-                        "standard input:6:3: note: there is no group nosuch",
-                        "standard input:3:3: note: there is no user rot; did you mean 'root'?",
-                        "standard input:1:11: note: there is no group reader; did you mean 'readers'?");
+                        "standard input:6:3: note: unknown group nosuch",
+                        "standard input:3:3: note: unknown user rot; did you mean 'root'?",
+                        "standard input:1:11: note: unknown group reader; did you mean 'readers'?");
     }
 }

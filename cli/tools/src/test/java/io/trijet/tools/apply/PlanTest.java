@@ -221,9 +221,9 @@ final class PlanTest {
         assertThat(plan.access().roles()).isEqualTo(Map.of("ann", List.of("dev")));
 
         assertThatThrownBy(() -> plan("users:\n  ann: { roles: dev }", withUser(user), false))
-                .hasMessageContaining("standard input:2:3: there is no role dev");
+                .hasMessageContaining("standard input:2:3: role dev does not exist");
         assertThatThrownBy(() -> plan("roles:\n  dev: {}", withUser(user), false))
-                .hasMessageContaining("standard input:2:3: role dev needs policies");
+                .hasMessageContaining("standard input:2:3: role dev needs at least one policy");
     }
 
     @Test
@@ -248,7 +248,7 @@ final class PlanTest {
         assertThat(changes("users: { ann: { roles: [] } }", present, false))
                 .containsExactly("~ user ann: roles old,dev -> none");
         assertThatThrownBy(() -> plan("roles: { dev: {} }\nusers: { ann: { roles: old } }", present, true))
-                .hasMessageContaining("there is no role old");
+                .hasMessageContaining("role old does not exist");
     }
 
     @Test

@@ -33,7 +33,7 @@ final class HaproxyConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "mq, 30001, http://10.0.0.2:8071, mq1 and mq2 tell clients different ports",
+        "mq, 30001, http://10.0.0.2:8071, mq1 and mq2 advertise different ports to clients",
         "mq, 10911, http://127.0.0.1:8071, set its http-listen"
     })
     void nodes_that_it_could_not_serve_are_named(String publicHost, int publicPort, String http, String why) {

@@ -42,7 +42,7 @@ final class ClusterStatusTest {
             assertThat(shard.replicas()).hasSize(2);
         });
         assertThat(status.toText())
-                .contains("n0 leads in term 1024, safe up to 90 of 100")
+                .contains("n0 is the leader in term 1024, safe up to 90 of 100")
                 .contains("silent");
     }
 
@@ -74,7 +74,7 @@ final class ClusterStatusTest {
     void a_follower_is_believed_who_leads_while_the_leader_does_not_answer() {
         var status = ClusterStatus.of(
                 "raft", List.of(answer("n0", ""), answer("n1", account("follower", 7, "\"n0\"", 90, true))));
-        assertThat(status.toText()).contains("n0 leads in term 7");
+        assertThat(status.toText()).contains("n0 is the leader in term 7");
     }
 
     @Test
@@ -148,10 +148,10 @@ final class ClusterStatusTest {
         var leader = account("leader", 1, "\"n0\"", 100, true);
         var follower = account("follower", 1, "\"n0\"", 90, true).replace("sync", "raft");
 
-        assertThat(ClusterStatus.of("", List.of(answer("n0", leader))).toText()).doesNotContain("fail now");
+        assertThat(ClusterStatus.of("", List.of(answer("n0", leader))).toText()).doesNotContain("fail now", "can tolerate");
         assertThat(ClusterStatus.of("", List.of(answer("n1", follower))).toText())
-                .doesNotContain("fail now")
-                .contains("not asked: n0;");
+                .doesNotContain("fail now", "can tolerate")
+                .contains("not queried: n0;");
         assertThat(ClusterStatus.of("", List.of(answer("n0", leader.replace("sync", "raft"))))
                         .toText())
                 .contains("n0, n1 must not fail now");
@@ -168,9 +168,9 @@ final class ClusterStatusTest {
         assertThat(status.shards().getFirst().replicas()).isEmpty();
         assertThat(status.healthy()).isFalse();
         assertThat(status.toText())
-                .contains("broker-d: no node with a replica was asked")
+                .contains("broker-d: no node with a replica was queried")
                 .containsPattern("broker-d +n0 +\\? +-")
-                .doesNotContain("would stop", "safe up to 0");
+                .doesNotContain("would become unavailable", "safe up to 0");
     }
 
     @Test
@@ -179,6 +179,6 @@ final class ClusterStatusTest {
         assertThat(ClusterStatus.of("", List.of(answer("n0", account))).toText())
                 .containsPattern("BROKER NAME +LEADER +n0 +n1")
                 .containsPattern("n1 +down +-")
-                .doesNotContain("not asked");
+                .doesNotContain("not asked", "not queried");
     }
 }

@@ -211,6 +211,6 @@ final class ConnectionsTest {
         assertThat(connections(Map.of(), "--namesrv", production.nameServer()).ownFile())
                 .isPresent();
         assertThatThrownBy(connections(Map.of(), "--namesrv", staging.nameServer())::ownFile)
-                .hasMessageContaining("another address was given");
+                .hasMessageContaining("another address was specified");
     }
 }

@@ -31,7 +31,7 @@ final class ConsumeCommandTest {
                     .isEqualTo(addressOf(up).toString());
             assertThatThrownBy(() -> ConsumeCommand.reachable(List.of(addressOf(down))))
                     .isInstanceOf(Failure.class)
-                    .hasMessageStartingWith("no name server answers (" + addressOf(down));
+                    .hasMessageStartingWith("no name server is responding (" + addressOf(down));
         }
     }
 }

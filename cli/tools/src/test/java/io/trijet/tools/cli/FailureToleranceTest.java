@@ -29,14 +29,14 @@ final class FailureToleranceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "+++, +++, any one node may fail now",
-        "+++++, +++++, any 2 nodes may fail now",
-        "+++++, +++-+, any one node may fail now",
-        "+++.., +++.., any one node may fail now",
-        "+++++, +++??, 'n0, n1, n2 must not fail now: b would stop'",
-        "+++, ++-, 'n0, n1 must not fail now: b would stop'",
-        "+-+, ++-, 'n0, n1, n2 must not fail now: a, b would stop'",
-        "+, +, 'n0 must not fail now: a, b would stop'",
+        "+++, +++, the cluster can tolerate the failure of any one node",
+        "+++++, +++++, the cluster can tolerate the failure of any 2 nodes",
+        "+++++, +++-+, the cluster can tolerate the failure of any one node",
+        "+++.., +++.., the cluster can tolerate the failure of any one node",
+        "+++++, +++??, 'n0, n1, n2 must not fail now: b would become unavailable'",
+        "+++, ++-, 'n0, n1 must not fail now: b would become unavailable'",
+        "+-+, ++-, 'n0, n1, n2 must not fail now: a, b would become unavailable'",
+        "+, +, 'n0 must not fail now: a, b would become unavailable'",
     })
     void a_sentence_says_which_nodes_may_fail(String a, String b, String sentence) {
         assertThat(FailureTolerance.of(List.of(shard("a", a), shard("b", b)), true)
@@ -57,12 +57,12 @@ final class FailureToleranceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        +++   | xyz   | 2 | any one zone may fail now
-        +++++ | xxyyz | 1 | any one zone may fail now
-        +++   | xxy   | 1 | zone y may fail now; zone x must not fail now: a would stop
-        +++   | xxy   | 2 | zone x must not fail now: a would stop; without zone y, sends to a fail until 'trijet zone relax'
-        +++   | yxx   | 2 | zone y may fail now; zone x must not fail now: a would stop
-        ++-   | xyz   | 1 | zone z may fail now; zone x must not fail now: a would stop; zone y must not fail now: a would stop
+        +++   | xyz   | 2 | the cluster can tolerate the failure of any one zone
+        +++++ | xxyyz | 1 | the cluster can tolerate the failure of any one zone
+        +++   | xxy   | 1 | the cluster can tolerate the failure of zone y; zone x must not fail now: a would become unavailable
+        +++   | xxy   | 2 | zone x must not fail now: a would become unavailable; without zone y, sends to a fail until 'trijet zone relax'
+        +++   | yxx   | 2 | the cluster can tolerate the failure of zone y; zone x must not fail now: a would become unavailable
+        ++-   | xyz   | 1 | the cluster can tolerate the failure of zone z; zone x must not fail now: a would become unavailable; zone y must not fail now: a would become unavailable
         +++   | xy?   | 1 | ""
         """)
     void sentences_say_which_zones_may_fail(String inSync, String zones, int ackZones, String sentences) {

@@ -82,7 +82,7 @@ final class ListingTest {
         assertThat(list(new TopicCommand()))
                 .hasLineCount(1 + 4_000 + 1)
                 .contains("topic-0 ", "topic-3999 ")
-                .endsWith("and 5000 of the system: --all shows them\n");
+                .endsWith("and 5000 system topics: --all shows them\n");
         assertThat(list(new TopicCommand(), "--all")).hasLineCount(1 + 9_000);
         assertThat(list(new TopicCommand(), "-o", "JSON")).contains("\"topic-3999\"");
     }

@@ -125,9 +125,9 @@ final class MessageTraceTest {
 
                 CONSUMER GROUP  MESSAGE
                 billing         delivered, failed 2 times
-                reports         not yet, 12 before it
-                stock           given up, a dead letter
-                taxes           not known: a broker name does not answer
+                reports         not yet, 12 ahead of it
+                stock           dead-lettered
+                taxes           unknown: a broker name is not responding
                 """);
     }
 }

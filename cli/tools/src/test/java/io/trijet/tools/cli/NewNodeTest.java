@@ -33,6 +33,6 @@ final class NewNodeTest {
     @ParameterizedTest
     @ValueSource(strings = {"@10.0.0.4", "mq4@"})
     void half_a_node_is_refused(String text) {
-        assertThatThrownBy(() -> NewNode.parse(text)).hasMessageContaining("names no node");
+        assertThatThrownBy(() -> NewNode.parse(text)).hasMessageContaining("is not a valid node");
     }
 }

@@ -30,7 +30,7 @@ final class SettingsWarningsTest {
         var second = shorter(new Count("broker-a", 1000), new Count("broker-b", 200));
 
         assertThat(SettingsWarnings.of(List.of(first, second)))
-                .containsExactly("retention goes from 30d to 1h: 1,200 messages are deleted now, for good");
+                .containsExactly("retention changes from 30d to 1h: 1,200 messages are deleted now, permanently");
     }
 
     @Test
@@ -39,7 +39,7 @@ final class SettingsWarningsTest {
                 .singleElement()
                 .asString()
                 .endsWith("an unknown number on broker-b");
-        assertThat(SettingsWarnings.of(List.of())).singleElement().asString().startsWith("no node could say");
+        assertThat(SettingsWarnings.of(List.of())).singleElement().asString().startsWith("no node could determine");
     }
 
     @Test

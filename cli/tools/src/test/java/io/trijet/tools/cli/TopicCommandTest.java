@@ -189,7 +189,7 @@ final class TopicCommandTest {
         assertThat(shorter.out()).contains("3h deletes 80 of its 80 messages");
         assertThat(apply("topics: { t: { queues: 1, read-queues: 1 } }", "--dry-run")
                         .err())
-                .contains("hide 60 of its 80 messages");
+                .contains("hides 60 of its 80 messages");
         assertThat(apply("topics: {}", "--prune", "--dry-run").err()).contains("deletes its 80 messages");
         assertThat(cluster.writes).isEmpty();
     }

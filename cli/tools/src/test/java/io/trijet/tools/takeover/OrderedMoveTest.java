@@ -129,7 +129,7 @@ final class OrderedMoveTest {
         try (var old = new AnsweringBroker(this::reply)) {
             var reader = new InventoryReader(cluster(old), Set.copyOf(OURS));
             assertThatThrownBy(() -> new BrokerGate(cluster(old), OLD).close(reader, Set.of()))
-                    .hasMessageContaining("keys would change their queues: T");
+                    .hasMessageContaining("keys would move to other queues: T");
         }
     }
 

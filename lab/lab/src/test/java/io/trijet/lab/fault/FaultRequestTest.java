@@ -29,8 +29,8 @@ final class FaultRequestTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "{'kind':'isolate','node':'n0','peer':'n1'}; 'peer'; node (the node that is cut off)",
-                "{'kind':'isolate','node':'n0','parameters':{'millis':5}}; 'millis'; node (the node that is cut off)",
+                "{'kind':'isolate','node':'n0','peer':'n1'}; 'peer'; node (the node to isolate)",
+                "{'kind':'isolate','node':'n0','parameters':{'millis':5}}; 'millis'; node (the node to isolate)",
                 "{'kind':'delay','node':'n0','parameters':{'percent':5}}; 'percent'; millis (1 to 5000)",
                 "{'kind':'delay','node':'n0','millis':5}; 'millis'; \"parameters\":{\"millis\":5}",
                 "{'kind':'delay','node':'n0','parameters':{'milis':5}}; 'milis'; millis, percent",

@@ -113,10 +113,10 @@ final class FaultsTest {
         assertThat(faults.links().of(N0_TO_N1)).isEqualTo(Flow.Setting.UNTOUCHED);
         assertThat(reported)
                 .containsExactly(
-                        "Fault: n0 is not heard by n1.",
-                        "Fault: n1 is cut off from the other members.",
-                        "Healed: n0 is not heard by n1.",
-                        "Healed: n1 is cut off from the other members.");
+                        "Fault: n0 cannot send to n1.",
+                        "Fault: n1 is isolated from the other members.",
+                        "Healed: n0 cannot send to n1.",
+                        "Healed: n1 is isolated from the other members.");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class ToolRunnerTest {
             var errands = new ToolRunner(failing, directory, new NoNodes());
             var said = new CompletableFuture<String>();
             Thread.ofPlatform().daemon().start(() -> said.complete(failure(errands)));
-            assertThat(said.get(10, TimeUnit.SECONDS)).isEqualTo("it ended with code 3: it broke");
+            assertThat(said.get(10, TimeUnit.SECONDS)).isEqualTo("the command exited with code 3: it broke");
         } finally {
             release.countDown();
         }

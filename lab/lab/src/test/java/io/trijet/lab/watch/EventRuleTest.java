@@ -61,7 +61,7 @@ final class EventRuleTest {
         assertThat(drafts)
                 .extracting(Draft::kind, Draft::atMillis)
                 .contains(tuple(Kind.VOTED, 1_100L), tuple(Kind.STEPPED_DOWN, 1_150L));
-        assertThat(drafts).extracting(Draft::text).contains("n0 votes for n2 to lead broker-a in term 2.");
+        assertThat(drafts).extracting(Draft::text).contains("n0 votes for n2 as leader of broker-a in term 2.");
     }
 
     @Test
@@ -76,12 +76,12 @@ final class EventRuleTest {
                         "900 leads 1",
                         "910 safe 1",
                         "1200 follows 2",
-                        "1200 handed-over 2 n0 is preferred to lead it"));
+                        "1200 handed-over 2 n0 is the preferred leader"));
         var drafts = happened(Looks.healthy().says("n1", after), 1_500);
         assertThat(drafts).extracting(Draft::kind).contains(Kind.STEPPED_DOWN, Kind.FOLLOWS, Kind.TRANSFER);
         assertThat(drafts)
                 .extracting(Draft::text)
-                .contains("n1 handed broker-a over to n0: n0 is preferred to lead it.");
+                .contains("n1 transferred leadership of broker-a to n0: n0 is the preferred leader.");
     }
 
     @Test

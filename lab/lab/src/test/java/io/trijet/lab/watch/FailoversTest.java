@@ -143,9 +143,9 @@ final class FailoversTest {
         failovers.handedOver("broker-a", 2);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2")));
         assertThat(history().getFirst()).containsEntry("cause", "leadership transferred by the lab");
-        var gaveAway = account("n1", "follower", 3, "2095 follows 3", "2095 handed-over 3 n0 is preferred to lead it");
+        var gaveAway = account("n1", "follower", 3, "2095 follows 3", "2095 handed-over 3 n0 is the preferred leader");
         failovers.observe("broker-a", List.of(account("n0", "leader", 3, "2090 leads 3"), gaveAway));
-        assertThat(history().getFirst()).containsEntry("cause", "n1 handed it over: n0 is preferred to lead it");
+        assertThat(history().getFirst()).containsEntry("cause", "n1 transferred leadership: n0 is the preferred leader");
         failovers.observe("broker-a", List.of(account("n2", "leader", 4, "3090 leads 4")));
         failovers.handedOver("broker-a", 4);
         assertThat(history())
@@ -153,7 +153,7 @@ final class FailoversTest {
                 .extracting(page -> page.get("cause"))
                 .containsExactly(
                         "leadership transferred by the lab",
-                        "n1 handed it over: n0 is preferred to lead it",
+                        "n1 transferred leadership: n0 is the preferred leader",
                         "leadership transferred by the lab");
     }
 
@@ -182,7 +182,7 @@ final class FailoversTest {
         ledByN0();
         failovers.fault("n0", "died", 1_000);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2", "1095 safe 2")));
-        var back = account("n1", "follower", 3, "9095 follows 3", "9095 handed-over 3 n0 is preferred to lead it");
+        var back = account("n1", "follower", 3, "9095 follows 3", "9095 handed-over 3 n0 is the preferred leader");
         failovers.observe("broker-a", List.of(account("n0", "leader", 3, "9090 leads 3"), back));
         assertThat(history()).hasSize(2);
         assertThat(fields(failovers.latest().orElseThrow()))

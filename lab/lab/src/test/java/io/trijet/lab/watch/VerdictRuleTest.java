@@ -41,18 +41,18 @@ final class VerdictRuleTest {
         assertThat(verdict(ClusterSnapshot.nothing(0).next(looks.at(1_000)), besides))
                 .isEqualTo(new State.Verdict(
                         Level.IDLE,
-                        "The nodes are stopped because modes are compared: they are started again afterwards."));
+                        "The nodes are stopped because modes are compared; they restart afterwards."));
     }
 
     @Test
     void nodes_that_were_just_started_are_not_down() {
         var snapshot = ClusterSnapshot.nothing(0).next(new Looks(ClusterMode.RAFT).at(1_000));
         assertThat(verdict(snapshot, Optional.empty()))
-                .isEqualTo(new State.Verdict(Level.STARTING, "Starting: 0 of 3 nodes answer so far."));
+                .isEqualTo(new State.Verdict(Level.STARTING, "Starting: 0 of 3 nodes respond so far."));
         snapshot = snapshot.next(
                 new Looks(ClusterMode.RAFT).follows("n0", 0).follows("n1", 0).at(9_000));
         assertThat(verdict(snapshot, Optional.empty()))
-                .isEqualTo(new State.Verdict(Level.STARTING, "Starting: 2 of 3 nodes answer, and elect a leader."));
+                .isEqualTo(new State.Verdict(Level.STARTING, "Starting: 2 of 3 nodes respond and are electing a leader."));
         snapshot = snapshot.next(Looks.healthy().at(10_000));
         assertThat(verdict(snapshot, Optional.empty()).level()).isEqualTo(Level.HEALTHY);
         snapshot = snapshot.next(new Looks(ClusterMode.RAFT).follows("n1", 1).at(20_000));
@@ -83,12 +83,12 @@ final class VerdictRuleTest {
     void a_drained_node_is_told_and_counts_for_no_majority() {
         var looks = Looks.healthy().drains("n2").follows("n2", 1);
         assertThat(verdict(looks).text())
-                .isEqualTo("Degraded: n2 is drained and counts for no majority until it is restarted."
+                .isEqualTo("Degraded: n2 is drained and does not count toward a quorum until it is restarted."
                         + " Every broker name has a leader, 3 of 3 in sync.");
         looks.process("n0", "stopped", 1);
         assertThat(verdict(looks).text())
                 .isEqualTo(
-                        "Down: nobody leads broker-a. 1 of 3 nodes answer and vote (drained: n2; restart it), and 2 are"
+                        "Down: no leader for broker-a. 1 of 3 nodes respond and vote (drained: n2; restart it), and 2 are"
                                 + " needed to elect a leader.");
     }
 
@@ -125,7 +125,7 @@ final class VerdictRuleTest {
     @Test
     void a_replica_that_catches_up_degrades_it() {
         assertThat(verdict(Looks.healthy().leads("n0", 1, "n0", "n1")).text())
-                .contains("n2 catches up in broker-a")
+                .contains("n2 is catching up on broker-a")
                 .contains("2 of 3 in sync");
     }
 
@@ -136,7 +136,7 @@ final class VerdictRuleTest {
         assertThat(verdict(looks))
                 .isEqualTo(new State.Verdict(
                         Level.DOWN,
-                        "Down: nobody leads broker-a. 1 of 3 nodes answer, and 2 are needed to elect a leader."));
+                        "Down: no leader for broker-a. 1 of 3 nodes respond, and 2 are needed to elect a leader."));
     }
 
     @Test
@@ -160,7 +160,7 @@ final class VerdictRuleTest {
         var looks = Looks.healthy().shuts("n2", "no majority").follows("n2", 1);
         assertThat(verdict(looks).text())
                 .isEqualTo(
-                        "Degraded: n2 refuses clients and says: no majority. Every broker name has a leader, 3 of 3 in sync.");
+                        "Degraded: n2 rejects clients: no majority. Every broker name has a leader, 3 of 3 in sync.");
     }
 
     @Test
@@ -169,8 +169,8 @@ final class VerdictRuleTest {
                 new Looks(ClusterMode.RAFT).follows("n0", 2).follows("n1", 2).follows("n2", 2);
         var snapshot = ClusterSnapshot.nothing(0).next(looks.at(1_000));
         var fault = new State.Fault("1", "isolate", "n0", null, Map.of(), 900, "n0 is cut off");
-        assertThat(verdict(looks).text()).endsWith("3 of 3 nodes answer, so they are electing one.");
+        assertThat(verdict(looks).text()).endsWith("3 of 3 nodes respond, so they are electing one.");
         assertThat(verdict(snapshot, withFault(fault)).text())
-                .isEqualTo("Down: nobody leads broker-a. 3 of 3 nodes answer, but n0 is cut off.");
+                .isEqualTo("Down: no leader for broker-a. 3 of 3 nodes respond, but n0 is cut off.");
     }
 }
