@@ -504,7 +504,7 @@ final class AccessTest {
     void a_wish_that_a_node_took_before_it_died_is_not_repeated() throws Exception {
         write(cluster.node(1), new SuperUserFile.Taken().text());
         cluster.pass(Duration.ofSeconds(3));
-        assertThat(read(cluster.node(1))).startsWith("refused: the node ended");
+        assertThat(read(cluster.node(1))).startsWith("refused: the node stopped");
         write(cluster.node(1), "accessKey: admin");
         cluster.pass(Duration.ofSeconds(3));
         assertThat(read(cluster.node(1))).startsWith("refused: expected the lines");

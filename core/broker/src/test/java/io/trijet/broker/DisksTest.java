@@ -91,7 +91,7 @@ final class DisksTest {
         use(cluster.node(0), 80);
         cluster.pass(Duration.ofSeconds(3));
         var without = listed().with(new NodeId("n3"), Role.LEAVING);
-        assertThat(change(without).orElseThrow()).startsWith("n0 has to copy 8.0 MiB and has room for 4.8 MiB");
+        assertThat(change(without).orElseThrow()).startsWith("n0 must copy 8.0 MiB but has space for only 4.8 MiB");
         use(cluster.node(0), 30);
         cluster.pass(Duration.ofSeconds(3));
         assertThat(change(without)).isEmpty();

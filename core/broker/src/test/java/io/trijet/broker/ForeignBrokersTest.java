@@ -138,7 +138,7 @@ class ForeignBrokersTest {
 
         var rejected = register(client(), who(TestCluster.GROUP, ADDRESS, 0), version(1), topic("T", 4), topic("U", 4));
 
-        assertThat(rejected.remark()).contains("has a broker name broker-a itself");
+        assertThat(rejected.remark()).contains("already has a broker name broker-a");
         assertThat(queues("U")).isEmpty();
         assertThat(cluster.node(0).count(BrokerMetric.FOREIGN_BROKERS_REFUSED)).isOne();
     }
@@ -230,7 +230,7 @@ class ForeignBrokersTest {
         var late = register(
                 client(), who(OLD, "10.0.0.9:10911", 0), new DataVersion(2, 6, 2), topic("T", 4), topic("U", 4));
 
-        assertThat(late.remark()).contains("has taken the place of 10.0.0.9:10911");
+        assertThat(late.remark()).contains("has replaced 10.0.0.9:10911");
         assertThat(route("T").orElseThrow().brokers().getFirst().addresses()).containsEntry(0L, ADDRESS);
     }
 

@@ -136,7 +136,7 @@ final class JoiningTest {
         start(1);
         var first = ask(1);
         cluster.until(() -> first.waitsFor().isPresent());
-        cluster.until(() -> first.waitsFor().orElse("").contains("two voters stand no failure"));
+        cluster.until(() -> first.waitsFor().orElse("").contains("two voters tolerate no failure"));
         cluster.pass(Duration.ofSeconds(5));
         assertThat(cluster.node(0).broker().nodeList().isAsFormed()).isTrue();
         ask(2);
@@ -149,7 +149,7 @@ final class JoiningTest {
     @Test
     void nobody_answers_while_the_members_do_not_run() {
         var joining = ask(3);
-        cluster.until(() -> joining.waitsFor().orElse("").contains("none of [n0, n1, n2] answers"));
+        cluster.until(() -> joining.waitsFor().orElse("").contains("none of [n0, n1, n2] responds"));
         start(3);
         cluster.until(() -> joining.waitsFor().isEmpty());
         assertThat(voters(0)).contains("n3");
@@ -180,7 +180,7 @@ final class JoiningTest {
         startWithTwoMegabytes();
         var small = start(3, Optional.of(address(3)), 2_000_000);
         cluster.pass(Duration.ofSeconds(5));
-        assertThat(small.waitsFor().orElseThrow()).contains("n3 has to copy 2.0 MiB and has room for 1.6 MiB");
+        assertThat(small.waitsFor().orElseThrow()).contains("n3 must copy 2.0 MiB but has space for only 1.6 MiB");
         assertThat(cluster.node(0).broker().nodeList().isAsFormed()).isTrue();
     }
 
@@ -190,7 +190,7 @@ final class JoiningTest {
         start(3, Optional.empty(), 2_000_000);
         start(4, Optional.empty(), 3_000_000);
         cluster.pass(Duration.ofSeconds(5));
-        assertThat(rejection(with(3)).orElseThrow()).startsWith("n3 has to copy 2.0 MiB and has room for 1.6 MiB");
+        assertThat(rejection(with(3)).orElseThrow()).startsWith("n3 must copy 2.0 MiB but has space for only 1.6 MiB");
         assertThat(cluster.node(0).broker().nodeList().isAsFormed()).isTrue();
         change(with(4));
     }

@@ -139,7 +139,7 @@ class LimitsTest {
             assertThat(commit(client, queue, 1).code()).isZero();
 
         assertThat(commit(client, 3, 1).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(commit(client, 3, 1).remark()).contains("there are 3 consumer offsets", "max-consumer-offsets");
+        assertThat(commit(client, 3, 1).remark()).contains("the maximum of 3 consumer offsets is reached", "max-consumer-offsets");
         assertThat(commit(client, 2, 7).code()).isZero();
         assertThat(client.ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g", "cleanOffset", "true"))
                         .code())
@@ -162,7 +162,7 @@ class LimitsTest {
 
         assertThat(locked(lock(client, 2, 0, 1))).as("what it holds").containsExactly(0, 1);
         assertThat(lock(client, 2, 3).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(lock(client, 2).remark()).contains("there are 2 locked queues", "max-queue-locks");
+        assertThat(lock(client, 2).remark()).contains("the maximum of 2 locked queues is reached", "max-queue-locks");
     }
 
     private static Frame commit(TestClient client, int queue, long offset) {
@@ -203,7 +203,7 @@ class LimitsTest {
         var rejected = createTopics(client, topics);
 
         assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
-        assertThat(rejected.remark()).contains("one change may take 1048512");
+        assertThat(rejected.remark()).contains("bytes in the log; the maximum is 1048512");
         assertThat(createTopics(client, topics[0]).code()).isZero();
     }
 
@@ -238,7 +238,7 @@ class LimitsTest {
     @Test
     void a_node_must_be_one_of_its_cluster_and_single_has_one() {
         assertThatThrownBy(() -> config(ReplicationMode.SYNC, "n7", 2)).hasMessageContaining("n7 is not one of");
-        assertThatThrownBy(() -> config(ReplicationMode.SINGLE, "n0", 2)).hasMessageContaining("SINGLE has one member");
+        assertThatThrownBy(() -> config(ReplicationMode.SINGLE, "n0", 2)).hasMessageContaining("SINGLE allows one member");
         assertThatThrownBy(() -> config(ReplicationMode.ASYNC, "n0", NodeConfig.MAX_FORMED + 1))
                 .hasMessageContaining("members must be 1 to 9");
         assertThat(config(ReplicationMode.ASYNC, "n1", NodeConfig.MAX_FORMED).numberOf(new NodeId("n8")))

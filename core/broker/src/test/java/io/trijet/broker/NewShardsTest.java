@@ -143,10 +143,10 @@ final class NewShardsTest {
 
     @Test
     void a_name_that_cannot_be_is_refused_with_the_reason() {
-        assertThat(rejection("broker-b").orElseThrow()).contains("a broker name broker-b already");
-        assertThat(rejection("broker=d").orElseThrow()).contains("without blank, comma and =");
+        assertThat(rejection("broker-b").orElseThrow()).contains("broker name broker-b already exists");
+        assertThat(rejection("broker=d").orElseThrow()).contains("other than space, comma and =");
         assertThat(rejection(NEW)).isEmpty();
-        assertThat(rejection(NEW).orElseThrow()).contains("a broker name broker-d already");
+        assertThat(rejection(NEW).orElseThrow()).contains("broker name broker-d already exists");
     }
 
     @Test

@@ -344,6 +344,6 @@ final class QuotasTest {
                 Fields.of("scope", "group:g"),
                 change.encode());
 
-        assertThat(answer.remark()).contains("a consumer group sends nothing");
+        assertThat(answer.remark()).contains("a consumer group does not send messages");
     }
 }

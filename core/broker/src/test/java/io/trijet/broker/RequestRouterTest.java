@@ -137,7 +137,7 @@ class RequestRouterTest {
         var answer = client.ask(RequestCode.SEND_MESSAGE_V2, send("T", "broker-b"), TestClient.bytes("m"));
 
         assertThat(answer.code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
-        assertThat(answer.remark()).contains("topic T could not be made").contains("promote a node");
+        assertThat(answer.remark()).contains("topic T could not be created").contains("promote a node");
         assertThat(messages(1, 1, "T")).isZero();
     }
 

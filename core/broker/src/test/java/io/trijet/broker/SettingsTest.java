@@ -148,7 +148,7 @@ final class SettingsTest {
         assertThat(change(client(0), "team:ann", Map.of()).remark()).contains("'team:ann'", "user:NAME");
         assertThat(change(client(0), "node:*", Map.of()).remark()).contains("'node:*'");
         assertThat(change(client(0), "node:n7", Map.of("max-topics", "1")).remark())
-                .contains("no node n7, only n0, n1, n2");
+                .contains("node n7 does not exist; the nodes are n0, n1, n2");
         assertThat(change(client(0), "cluster", Map.of("a", "1")).remark()).contains("unknown key 'a'");
         assertThat(change(client(0), "cluster", Map.of("max-topics", "0")).remark())
                 .contains("max-topics must be 1 to");
@@ -161,7 +161,7 @@ final class SettingsTest {
         assertThat(change(client(0), "user:ann", Map.of("k".repeat(129), "")).remark())
                 .contains("1 to 128");
         assertThat(change(client(0), "user:ann", Map.of("quota-in", "many")).remark())
-                .contains("'many' is no value of quota-in");
+                .contains("'many' is not a valid value for quota-in");
         assertThat(change(client(0), "cluster", Map.of("max-topics", "0".repeat(4096) + "7"))
                         .remark())
                 .contains("at most 4096");
@@ -189,7 +189,7 @@ final class SettingsTest {
         assertThat(settings(client(0)).version()).isZero();
 
         wanted.put("team:a", new TreeMap<>());
-        assertThat(check(client(1), wanted).remark()).contains("'team:a' has no settings");
+        assertThat(check(client(1), wanted).remark()).contains("'team:a' is not a valid scope");
     }
 
     @Test
@@ -207,7 +207,7 @@ final class SettingsTest {
         assertThat(client(0)
                         .ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "node:nosuch"), unset)
                         .remark())
-                .contains("there is no node nosuch");
+                .contains("node nosuch does not exist");
     }
 
     @Test

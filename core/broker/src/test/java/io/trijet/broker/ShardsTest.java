@@ -47,7 +47,7 @@ class ShardsTest {
         assertThat(cluster.node(0).leads(1)).isTrue();
         assertThat(cluster.node(2).leads(2)).isTrue();
         assertThatThrownBy(() -> cluster.node(0).broker().promote("broker-x", false, outcomes::add))
-                .hasMessageContaining("no broker name broker-x here, only [broker-a, broker-b, broker-c]");
+                .hasMessageContaining("broker name broker-x does not exist on this node, which has [broker-a, broker-b, broker-c]");
     }
 
     @Test
@@ -119,15 +119,15 @@ class ShardsTest {
 
         assertThat(withShards(config, max).initialMemberOf(4))
                 .isEqualTo(config.members().get(1).node());
-        assertRejected(config, List.of(), "broker names must be 1 to 18, were 0");
-        assertRejected(config, names(NodeConfig.MAX_SHARDS + 1), "broker names must be 1 to 18, were 19");
+        assertRejected(config, List.of(), "the number of broker names must be 1 to 18, was 0");
+        assertRejected(config, names(NodeConfig.MAX_SHARDS + 1), "the number of broker names must be 1 to 18, was 19");
         assertRejected(config, List.of("a", "a"), "broker name a is given twice");
         assertRejected(config, List.of(" "), "must have 1 to 100 characters");
         assertRejected(config, List.of("n".repeat(101)), "must have 1 to 100 characters");
         assertRejected(config, List.of("node"), "a broker name cannot be node");
         assertThatThrownBy(
                         () -> new TestCluster(ReplicationMode.SINGLE, 1, List.of("a", "b"), UnaryOperator.identity()))
-                .hasMessageContaining("mode SINGLE has one broker name");
+                .hasMessageContaining("mode SINGLE allows one broker name");
     }
 
     private static List<String> names(int count) {

@@ -443,7 +443,7 @@ class SingleNodeTest {
         assertThat(rejected.code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
         assertThat(rejected.remark())
                 .startsWith("the disk of node n0 is 100 % full")
-                .contains("free some space");
+                .contains("free up space");
         disk.leaveAll();
         cluster.pass(Duration.ofSeconds(2));
         assertThat(client.sendMessage("T", body).code()).isEqualTo(ResponseCode.SUCCESS);

@@ -47,9 +47,9 @@ final class ConsensusTest {
     @Test
     void a_shard_has_one_to_nine_members() {
         assertThat(member(8, 9, false).term()).isZero();
-        assertThatThrownBy(() -> member(0, 10, false)).hasMessage("a group must have 1 to 9 voters, was 10");
-        assertThatThrownBy(() -> member(0, 0, false)).hasMessage("a group must have 1 to 9 voters, was 0");
-        assertThatThrownBy(() -> member(128, 3, false)).hasMessage("a member's number must be 0 to 127, was 128");
+        assertThatThrownBy(() -> member(0, 10, false)).hasMessage("a broker name must have 1 to 9 voters, was 10");
+        assertThatThrownBy(() -> member(0, 0, false)).hasMessage("a broker name must have 1 to 9 voters, was 0");
+        assertThatThrownBy(() -> member(128, 3, false)).hasMessage("member number must be 0 to 127, was 128");
     }
 
     @Test
@@ -64,7 +64,7 @@ final class ConsensusTest {
                         0,
                         IMPATIENT,
                         0))
-                .hasMessageStartingWith("the saved hard state is of term 0, but the log has records of term 2");
+                .hasMessageStartingWith("the saved hard state has term 0, but the log has records of term 2");
     }
 
     @Test
@@ -188,7 +188,7 @@ final class ConsensusTest {
         var leader = leaderOfTerm1();
         leader.step(200 * MILLIS, new Event.Eligible(false));
         assertThat(leader.step(200 * MILLIS, new Event.LeaderSeen(2, 1)))
-                .containsExactly(new Effect.Fail("members 0 and 2 both lead term 1"));
+                .containsExactly(new Effect.Fail("members 0 and 2 are both leaders of term 1"));
     }
 
     @Test
@@ -206,7 +206,7 @@ final class ConsensusTest {
         member.step(0, new Event.Eligible(true));
         member.step(0, new Event.LeaderSeen(1, 1));
         assertThat(member.step(0, new Event.LeaderSeen(2, 1)))
-                .containsExactly(new Effect.Fail("members 1 and 2 both lead term 1"));
+                .containsExactly(new Effect.Fail("members 1 and 2 are both leaders of term 1"));
         assertThat(member.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(member.step(9, new Event.LeaderSeen(1, 7))).isEmpty();
     }

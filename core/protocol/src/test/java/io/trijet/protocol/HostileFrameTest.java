@@ -100,7 +100,7 @@ final class HostileFrameTest {
     @Test
     void the_word_and_the_length_must_agree_with_what_is_there() {
         assertMalformed(MemorySegment.ofArray(new byte[7]), "too short");
-        assertMalformed(Frames.of(2, "{}".getBytes(UTF_8), 0), "encoding of 2");
+        assertMalformed(Frames.of(2, "{}".getBytes(UTF_8), 0), "unknown header encoding 2");
         var frame = ByteBuffer.allocate(16).putInt(12).putInt(100);
         assertMalformed(MemorySegment.ofArray(frame.array()), "header of 100");
         var shorter = ByteBuffer.allocate(16).putInt(11).putInt(0);

@@ -55,7 +55,7 @@ final class RegistrationRequestTest {
 
     @Test
     void a_damaged_or_compressed_one_is_refused() {
-        assertThatThrownBy(() -> read(false, 1)).hasMessageContaining("checksum is wrong");
+        assertThatThrownBy(() -> read(false, 1)).hasMessageContaining("checksum does not match");
         assertThatThrownBy(() -> read(true, 0)).hasMessageContaining("compressedRegister = false");
     }
 }

@@ -80,7 +80,7 @@ final class PromotionTest {
                 .isInstanceOfSatisfying(
                         PromoteOutcome.Rejected.class,
                         rejected -> assertThat(rejected.why())
-                                .startsWith("no answer from n0 and n2")
+                                .startsWith("no response from n0 and n2")
                                 .contains("--accept-data-loss"));
         assertThat(cluster.member(1).count(ReplicationMetric.PROMOTIONS_REFUSED))
                 .isEqualTo(1);

@@ -189,7 +189,7 @@ final class RaftTest {
         for (int other : new int[] {0, 1})
             assertThat(cluster.transfer(0, other))
                     .isEqualTo(new TransferOutcome.Rejected(
-                            "it is just being handed over to n2: ask again once that is done"));
+                            "a leadership transfer to n2 is in progress: retry when it has finished"));
         cluster.await("both outcomes", SECOND, () -> first.get() != null && second.get() != null);
         assertThat(first.get()).isInstanceOf(TransferOutcome.Transferred.class).isEqualTo(second.get());
         assertThat(cluster.transfer(0, 2)).isEqualTo(first.get());
@@ -203,7 +203,7 @@ final class RaftTest {
         cluster.led.put(cluster.member(1).id(), 1);
         cluster.await("relief", 2 * SECOND, () -> cluster.leader() == 2);
         cluster.sendSafely(2, 3);
-        assertHandedOver(cluster, 2, "n0 led too many groups");
+        assertHandedOver(cluster, 2, "n0 led too many broker names");
     }
 
     @Test
@@ -236,12 +236,12 @@ final class RaftTest {
         yielding.detector().yieldLeads();
         cluster.await("another leader", 2 * SECOND, () -> cluster.leader() == 2);
         cluster.sendSafely(2, 3);
-        assertHandedOver(cluster, 2, "n0 is to lead nothing: it is about to be stopped");
+        assertHandedOver(cluster, 2, "n0 is yielding all leadership: it is about to shut down");
         cluster.run(30 * SECOND);
         assertThat(cluster.leader()).isEqualTo(2);
         assertThat(cluster.transfer(2, 0))
                 .isEqualTo(new TransferOutcome.Rejected(
-                        "n0 is to lead nothing: it is about to be stopped, or unfit to lead"));
+                        "n0 is yielding all leadership: it is about to shut down, or unfit to lead"));
         cluster.sendSafely(2, 3);
         cluster.awaitInSync(2);
 
@@ -266,7 +266,7 @@ final class RaftTest {
         unfit.yieldWhile("b", Optional.of("its disk is full"));
         cluster.await("another leader", 2 * SECOND, () -> cluster.leader() > 0);
         cluster.sendSafely(cluster.leader(), 3);
-        assertHandedOver(cluster, cluster.leader(), "n0 is to lead nothing: its disk is full");
+        assertHandedOver(cluster, cluster.leader(), "n0 is yielding all leadership: its disk is full");
         unfit.yieldWhile("a", Optional.empty());
         cluster.run(30 * SECOND);
         assertThat(cluster.leader()).isPositive();
@@ -283,7 +283,7 @@ final class RaftTest {
         cluster.await("drained", () -> !drained.isEmpty());
         assertThat(cluster.leader()).isPositive();
         cluster.sendSafely(cluster.leader(), 2);
-        assertHandedOver(cluster, cluster.leader(), "n0 is to lead nothing");
+        assertHandedOver(cluster, cluster.leader(), "n0 is yielding all leadership");
     }
 
     @Test

@@ -29,7 +29,7 @@ final class RollbackTest {
         cluster.run(20 * SECOND);
         assertThat(cluster.leader()).isEqualTo(-1);
         assertThat(cluster.member(1).count(ReplicationMetric.OLDER_COPIES)).isEqualTo(1);
-        assertThat(cluster.member(1).view().trouble()).contains("as an older copy of it does");
+        assertThat(cluster.member(1).view().trouble()).contains("as if restored from an older copy");
 
         cluster.member(0).start();
         int leader = cluster.awaitLeader();

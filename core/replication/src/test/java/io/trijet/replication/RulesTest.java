@@ -129,7 +129,7 @@ final class RulesTest {
         assertThatThrownBy(() -> Membership.of("c", n1, "i", List.of(n0), none))
                 .hasMessage("n1 is not one of the members [n0]");
         assertThatThrownBy(() -> Membership.of("c", n0, "i", List.of(n0, n0), none))
-                .hasMessage("a member is named twice: [n0, n0]");
+                .hasMessage("a member is listed twice: [n0, n0]");
         assertThatThrownBy(() -> Membership.of("c", n0, "i", List.of(n0), none).ledBy(n1))
                 .hasMessage("leader n1 is not one of the members [n0]");
         assertThatThrownBy(() -> Membership.of("c".repeat(129), n0, "i", List.of(n0), none))

@@ -50,7 +50,7 @@ final class StandaloneTest {
     @Test
     void modes_and_members_must_fit() {
         assertThatThrownBy(() -> new ReplicatedShard(4, ReplicationMode.SINGLE, 2).startAll())
-                .hasMessageContaining("mode SINGLE with 2 members");
+                .hasMessageContaining("mode SINGLE does not support 2 members");
         assertThatThrownBy(() -> new ReplicatedShard(5, ReplicationMode.SYNC, 1).startAll())
                 .hasMessageContaining("sync needs a replica to wait for");
     }

@@ -125,7 +125,7 @@ final class CommitLogTest {
         fixture.on(() -> log.append(RecordKind.MESSAGES, 1, 2048 - 32, (_, _) -> {}));
         assertThatThrownBy(() -> fixture.on(() -> log.append(RecordKind.MESSAGES, 1, 2048 - 31, (_, _) -> {})))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the longest that is stored, 2048");
+                .hasMessageContaining("the maximum record size of 2048");
         assertThat(log.end()).isEqualTo(2048);
     }
 
@@ -202,7 +202,7 @@ final class CommitLogTest {
             CommitLog.format(other.context(), identity, LogFixture.TINY);
             var copy = CommitLog.open(other.context(), identity, LogFixture.TINY, DamagePolicy.REFUSE);
             assertThatThrownBy(() -> other.on(() -> copy.appendCopy(bytes))).isInstanceOf(CorruptRecordException.class);
-            assertThatThrownBy(() -> other.open()).hasMessageContaining("belongs to another cluster or group");
+            assertThatThrownBy(() -> other.open()).hasMessageContaining("belongs to another cluster or broker name");
         }
     }
 

@@ -110,7 +110,7 @@ final class DataDirectoryTest {
             write(body.replaceFirst(key + ".*", wrong));
             assertThatThrownBy(() -> DataDirectory.identity(disk))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("VERSION is not as it was written");
+                    .hasMessageContaining("VERSION in the data directory is invalid");
         }
     }
 
@@ -136,16 +136,16 @@ final class DataDirectoryTest {
         DataDirectory.format(disk, IDENTITY);
         disk.lockElsewhere(true);
         assertThatThrownBy(() -> DataDirectory.take(disk, IDENTITY, "pid 1"))
-                .hasMessageContaining("used by another process");
+                .hasMessageContaining("in use by another process");
     }
 
     @Test
     void a_damaged_file_and_another_format_are_told_apart() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         disk.rot(DataDirectory.VERSION, 25, 2);
-        assertThatThrownBy(() -> DataDirectory.identity(disk)).hasMessageContaining("VERSION is damaged");
+        assertThatThrownBy(() -> DataDirectory.identity(disk)).hasMessageContaining("VERSION in the data directory is damaged");
         disk.replace(DataDirectory.VERSION, MemorySegment.ofArray("format=2\n".getBytes(StandardCharsets.UTF_8)));
         assertThatThrownBy(() -> DataDirectory.identity(disk))
-                .hasMessageContaining("has format 2, this version reads format 1");
+                .hasMessageContaining("has format 2, but this version reads format 1");
     }
 }

@@ -147,6 +147,6 @@ final class DuplicatedValueTest {
         write(disk, "x".repeat(DuplicatedValue.MAX_BYTES));
         assertThat(read(disk)).hasSize(DuplicatedValue.MAX_BYTES);
         assertThatThrownBy(() -> write(disk, "x".repeat(DuplicatedValue.MAX_BYTES + 1)))
-                .hasMessageContaining("allowed are 4076");
+                .hasMessageContaining("exceed the maximum of 4076");
     }
 }

@@ -389,6 +389,6 @@ final class RecoveryTest {
         fixture.kill();
         var larger = StorageConfig.withSegments(3 * LogFixture.SEGMENT_BYTES);
         assertThatThrownBy(() -> fixture.open(larger, DamagePolicy.REFUSE))
-                .hasMessageContaining("another segment size");
+                .hasMessageContaining("a different segment size");
     }
 }

@@ -84,8 +84,8 @@ final class RetentionTest {
         assertThatThrownBy(() -> new Limits(Duration.ZERO, 1, 85, 95)).hasMessageContaining("retention must");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 0, 85, 95)).hasMessageContaining("retention-size");
         assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 0, 95)).hasMessageContaining("early deletion");
-        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 84)).hasMessageContaining("refusals");
-        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 101)).hasMessageContaining("refusals");
+        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 84)).hasMessageContaining("sends are rejected");
+        assertThatThrownBy(() -> new Limits(Duration.ofDays(1), 1, 85, 101)).hasMessageContaining("sends are rejected");
         assertThat(new Limits(Duration.ofDays(1), 1, 100, 100).rejectPercent()).isEqualTo(100);
     }
 

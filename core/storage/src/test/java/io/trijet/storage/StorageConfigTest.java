@@ -26,10 +26,10 @@ final class StorageConfigTest {
         assertThatThrownBy(() -> with(512, 64, 512, 0, 0)).hasMessageContaining("segment-size");
         assertThatThrownBy(() -> with(1025, 64, 512, 0, 0)).hasMessageContaining("segment-size");
         assertThatThrownBy(() -> with((1L << 30) + 512, 64, 512, 0, 0)).hasMessageContaining("segment-size");
-        assertThatThrownBy(() -> with(1024, 993, 512, 0, 0)).hasMessageContaining("longest record");
-        assertThatThrownBy(() -> with(1024, 63, 512, 0, 0)).hasMessageContaining("longest record");
+        assertThatThrownBy(() -> with(1024, 993, 512, 0, 0)).hasMessageContaining("maximum record size");
+        assertThatThrownBy(() -> with(1024, 63, 512, 0, 0)).hasMessageContaining("maximum record size");
         assertThatThrownBy(() -> with(1024, 64, 511, 0, 0)).hasMessageContaining("a batch");
-        assertThatThrownBy(() -> with(1024, 64, 512, 1025, 0)).hasMessageContaining("filled ahead");
-        assertThatThrownBy(() -> with(1024, 64, 512, 0, 10_001)).hasMessageContaining("interval of marks");
+        assertThatThrownBy(() -> with(1024, 64, 512, 1025, 0)).hasMessageContaining("preallocated bytes");
+        assertThatThrownBy(() -> with(1024, 64, 512, 0, 10_001)).hasMessageContaining("durable mark interval");
     }
 }

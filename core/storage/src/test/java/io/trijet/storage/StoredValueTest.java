@@ -35,7 +35,7 @@ final class StoredValueTest {
         value.write(bytes("one"));
         for (int bit = 0; bit < 15 * 8; bit++) {
             disk.rot("v", bit / 8, bit % 8);
-            assertThatThrownBy(value::read).as("bit %d", bit).hasMessageContaining("file v is damaged");
+            assertThatThrownBy(value::read).as("bit %d", bit).hasMessageContaining("file v is corrupt");
             disk.rot("v", bit / 8, bit % 8);
         }
         assertThat(value.read()).isPresent();

@@ -42,7 +42,7 @@ class LeaderTransferTest {
         assertThat(transfer(world, asked, "n7"))
                 .isInstanceOfSatisfying(
                         TransferOutcome.Rejected.class,
-                        rejected -> assertThat(rejected.why()).contains("n7 is no member"));
+                        rejected -> assertThat(rejected.why()).contains("n7 is not a member"));
     }
 
     @Test

@@ -137,7 +137,7 @@ class BackupFaultsTest {
             try {
                 scene.backUp();
             } catch (IOException e) {
-                assertThat(e).hasMessageContaining("make room");
+                assertThat(e).hasMessageContaining("free up space");
                 assertThat(scene.wholeEnd()).as("room %d", room).isEqualTo(before);
                 rejected++;
             }
@@ -157,7 +157,7 @@ class BackupFaultsTest {
         scene.segments().rot("00000000000000008192", 700, 3);
         assertThatThrownBy(scene::backUp)
                 .isInstanceOf(BackupRejectedException.class)
-                .hasMessageContaining("damaged from position 8704 on")
+                .hasMessageContaining("corrupt from position 8704 on")
                 .hasMessageContaining("back up to an empty directory");
 
         scene.again();

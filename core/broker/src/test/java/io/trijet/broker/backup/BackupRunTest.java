@@ -94,7 +94,7 @@ class BackupRunTest {
         cluster.grow(20);
         cluster.failAfter(5);
         assertThatThrownBy(this::backUp).hasMessageContaining("no node is responding");
-        assertThatThrownBy(() -> Restore.manifestOf(backup())).hasMessageContaining("no whole backup");
+        assertThatThrownBy(() -> Restore.manifestOf(backup())).hasMessageContaining("no complete backup");
         cluster.failAfter(5);
         backUp();
         assertThat(copied()).isEqualTo(cluster.end());
@@ -147,7 +147,7 @@ class BackupRunTest {
         cluster.grow(10);
         assertThatThrownBy(this::backUp)
                 .isInstanceOf(BackupRejectedException.class)
-                .hasMessageContaining("gave up messages of broker-a")
+                .hasMessageContaining("discarded messages of broker-a")
                 .hasMessageContaining("back up to an empty directory");
         assertThat(copied()).isEqualTo(before);
     }

@@ -267,7 +267,7 @@ final class KeptBackupTest {
             return answer;
         };
         assertThatThrownBy(() -> KeptBackup.open(backup, List.of()).copy(flipping, 8192, _ -> {}))
-                .hasMessageContaining("came damaged");
+                .hasMessageContaining("arrived damaged");
         assertThat(KeptBackup.numbersIn(backup)).isEmpty();
     }
 }

@@ -50,21 +50,21 @@ final class SqlFilterTest {
                     n >                    |  4 | expected a value, found the end
                     n = 5 AND (s = 'x'     | 19 | expected an operator or ')', found the end
                     n == 5                 |  4 | expected a value, found '='
-                    n != 5                 |  3 | '!' has no meaning outside of quotes
-                    s = 'abc               |  5 | the text that begins here has no end: a quote is missing
-                    n IN (5)               |  7 | expected a text in quotes, found '5'
+                    n != 5                 |  3 | '!' is not allowed outside quotes
+                    s = 'abc               |  5 | unterminated string: the closing quote is missing
+                    n IN (5)               |  7 | expected a quoted string, found '5'
                     n IN ('5'              | 10 | expected ',' or ')', found the end
-                    5 IN ('5')             |  3 | IN needs the name of a property before it
+                    5 IN ('5')             |  3 | IN must follow a property name
                     n NOT 5                |  7 | expected BETWEEN, IN, CONTAINS, STARTSWITH or ENDSWITH, found '5'
                     n IS 5                 |  6 | expected NULL or NOT NULL, found '5'
-                    n = 5 AND 7            | 11 | a value stands here where a comparison must
+                    n = 5 AND 7            | 11 | expected a comparison, found a value
                     n < 'abc'              |  3 | '<' compares numbers and properties only
                     n = NULL               |  3 | nothing equals NULL: use IS NULL or IS NOT NULL
-                    TRUE = 1               |  6 | TRUE and FALSE equal no text and no number
+                    TRUE = 1               |  6 | TRUE and FALSE cannot be compared with a string or a number
                     n BETWEEN 9 AND 1      |  3 | BETWEEN needs the smaller number first
                     n > 0.0                |  5 | '0.0' is too small: write 0
                     n > 1e999              |  5 | '1e999' is too large
-                    n = 9223372036854775808 | 5 | '9223372036854775808' is more than 9223372036854775807
+                    n = 9223372036854775808 | 5 | '9223372036854775808' is greater than 9223372036854775807
                     """)
     void a_refusal_says_where_the_fault_is(String filter, int character, String why) {
         assertThat(SqlFilter.parse(filter))
@@ -76,13 +76,13 @@ final class SqlFilterTest {
         var longest = "n = 5 OR s = '" + "x".repeat(SqlFilter.MAX_CHARACTERS - 15) + "'";
         assertThat(SqlFilter.parse(longest)).isInstanceOf(Parsed.Good.class);
         assertThat(SqlFilter.parse(longest + " "))
-                .isEqualTo(new Parsed.Bad("the SQL filter has 16385 characters, and may have 16384"));
+                .isEqualTo(new Parsed.Bad("the SQL filter has 16385 characters; the maximum is 16384"));
     }
 
     @Test
     void a_filter_has_at_most_so_many_levels() {
         int max = SqlFilter.MAX_LEVELS;
-        var tooDeep = "more than 100 levels within each other";
+        var tooDeep = "more than 100 levels of nesting";
         assertThat(parsed("(".repeat(max - 1) + "n" + ")".repeat(max - 1))).isEqualTo("good");
         assertThat(parsed("(".repeat(max) + "n" + ")".repeat(max))).endsWith(tooDeep);
         assertThat(parsed("NOT ".repeat(max - 1) + "n")).isEqualTo("good");

@@ -146,7 +146,7 @@ final class ClientRegistryTest {
         assertThat(registry.heartbeat(first, client("c1", List.of("a", "b", "c"), subscriptions[0]), false, 0))
                 .isEqualTo(new TooMany("4 groups in one heartbeat, max-groups-per-client is 3"));
         assertThat(registry.heartbeat(first, client("c1", tags("T", tagsNumbered(1025), 1)), false, 0))
-                .isEqualTo(new TooMany("1025 tags in one subscription of group g, at most 1024 are kept"));
+                .isEqualTo(new TooMany("1025 tags in one subscription of group g, the maximum is 1024"));
         assertThat(heard(first, client("c1", tags("T", tagsNumbered(1024), 1)), 0))
                 .containsExactly("g");
         registry.closed(first);
@@ -154,7 +154,7 @@ final class ClientRegistryTest {
                 .containsExactly("a", "b");
         heard(second, client("c2", subscriptions[0]), 0);
         assertThat(registry.heartbeat(world.connect(), client("c3", subscriptions[0]), false, 0))
-                .isEqualTo(new TooMany("this node has max-clients = 2 clients registered"));
+                .isEqualTo(new TooMany("this node has reached max-clients = 2 registered clients"));
         assertThat(heard(second, client("c2", subscriptions[1]), 1)).containsExactly("g");
     }
 

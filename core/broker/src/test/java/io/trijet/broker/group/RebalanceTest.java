@@ -174,7 +174,7 @@ final class RebalanceTest {
                         .remark())
                 .contains("256 characters", "at most 255");
         assertThat(world.heartbeat(world.leader(), first, "", "g", "T", "*").remark())
-                .contains("no id");
+                .contains("id is empty");
     }
 
     @Test

@@ -41,7 +41,7 @@ final class JoinRuleTest {
     void one_that_would_make_two_voters_waits_for_another() {
         var alone = asked(formed(1), 1);
         assertThat(alone.next()).isEmpty();
-        assertThat(alone.rejections().get(new NodeId("n1"))).contains("two voters stand no failure");
+        assertThat(alone.rejections().get(new NodeId("n1"))).contains("two voters tolerate no failure");
         assertThat(asked(formed(1), 1, 2).next()).isPresent();
     }
 

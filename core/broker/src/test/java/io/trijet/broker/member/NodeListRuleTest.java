@@ -53,14 +53,14 @@ final class NodeListRuleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', v1 v0 v2, a node keeps its number",
-        "'', v0 v1, a node keeps its number",
+        "'', v1 v0 v2, nodes keep their numbers",
+        "'', v0 v1, nodes keep their numbers",
         "v0 v1 v2 x3, v0 v1 v2 v3, has left the cluster",
-        "v0 v1 v2 v3, v0 v1 v2 x3, still votes",
-        "v0 v1 v2, v0 v1 v2 l2, there is a node n2 already",
-        "v0 v1 v2, v0 v1 l2, two voters stand no failure",
+        "v0 v1 v2 v3, v0 v1 v2 x3, is still a voter",
+        "v0 v1 v2, v0 v1 v2 l2, node n2 already exists",
+        "v0 v1 v2, v0 v1 l2, two voters tolerate no failure",
         "v0 v1 v2, l0 l1 l2, at least one node must vote",
-        "'', v0 v1 v2 v3 v4 v5 v6 v7 v8 v9, first choose how many do",
+        "'', v0 v1 v2 v3 v4 v5 v6 v7 v8 v9, first set the replication factor",
     })
     void these_may_not(String before, String next, String why) {
         assertThat(objection(before, next)).contains(why);
@@ -69,7 +69,7 @@ final class NodeListRuleTest {
     @Test
     void of_two_who_change_the_nodes_at_once_one_is_refused() {
         assertThat(NodeListRule.objection(list(5, "v0 v1 v2"), CONFIGURED, list(5, "v0 v1 v2 v3")))
-                .hasValueSatisfying(why -> assertThat(why).contains("somebody else"));
+                .hasValueSatisfying(why -> assertThat(why).contains("changed concurrently"));
     }
 
     @Test
@@ -77,16 +77,16 @@ final class NodeListRuleTest {
         var gone = IntStream.range(3, 127).mapToObj(node -> " x" + node).collect(Collectors.joining());
         assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v127")).isEmpty();
         assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v127 v128"))
-                .contains("128 nodes in its life");
+                .contains("128 nodes over its lifetime");
     }
 
     @Test
     void names_and_addresses_must_fit_into_files_and_messages() {
         assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_693))).isEmpty();
-        assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_694))).contains("at most 1700 are possible");
+        assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_694))).contains("the maximum is 1700");
         var gone = "v0 v1 v2" + (" x" + "3".repeat(300)).repeat(96);
         assertThat(objection(gone, gone + " v4")).isEmpty();
-        assertThat(objection(gone, gone + " v" + "4".repeat(100))).contains("more than 30000 characters");
+        assertThat(objection(gone, gone + " v" + "4".repeat(100))).contains("exceed 30000 characters");
     }
 
     @ParameterizedTest

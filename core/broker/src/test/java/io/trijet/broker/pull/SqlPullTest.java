@@ -146,7 +146,7 @@ final class SqlPullTest {
         var rejected = askWith("price <");
         assertThat(rejected.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
         assertThat(rejected.remark())
-                .isEqualTo("the SQL filter is wrong at character 8: expected a value, found the end");
+                .isEqualTo("invalid SQL filter at character 8: expected a value, found the end");
     }
 
     private Frame askWith(String expression) {
@@ -169,7 +169,7 @@ final class SqlPullTest {
         var rejected = check(sql("price > ", 1));
         assertThat(rejected.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
         assertThat(rejected.remark())
-                .isEqualTo("the SQL filter is wrong at character 9: expected a value, found the end");
+                .isEqualTo("invalid SQL filter at character 9: expected a value, found the end");
         assertThat(check(Subscription.of("T", "XPATH", "/a", 1)).remark())
                 .isEqualTo("the broker filters by TAG and SQL92, not by XPATH");
 

@@ -133,9 +133,9 @@ class SendRulesTest {
         assertThat(decide()).isInstanceOf(Decision.Accept.class);
         bodyBytes = 1001;
         assertRejected(ResponseCode.MESSAGE_ILLEGAL, "1001 bytes");
-        assertThat(decide().toString()).doesNotContain("compressed");
+        assertThat(decide().toString()).doesNotContain("compression");
         sysFlag = 1;
-        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "as the client compressed it");
+        assertRejected(ResponseCode.MESSAGE_ILLEGAL, "after compression by the client");
     }
 
     @Test

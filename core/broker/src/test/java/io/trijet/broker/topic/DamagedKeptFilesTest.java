@@ -154,7 +154,7 @@ final class DamagedKeptFilesTest {
 
         assertThat(cluster.view(1).damage())
                 .singleElement()
-                .matches(range -> range.why().startsWith("it came damaged from every member"));
+                .matches(range -> range.why().startsWith("it arrived damaged from every member"));
     }
 
     @Test

@@ -116,6 +116,6 @@ final class TopicRetentionTest {
                 .build();
         var rejected = old.ask(old.leader(), old.connect(), RequestCode.UPDATE_AND_CREATE_TOPIC, fields);
         assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
-        assertThat(rejected.remark()).contains("a retention of their own need feature level 3");
+        assertThat(rejected.remark()).contains("their own retention period need feature level 3");
     }
 }

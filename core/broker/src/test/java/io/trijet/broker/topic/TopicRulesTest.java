@@ -21,7 +21,7 @@ class TopicRulesTest {
         "T,         100, 6, ''",
         "T,         101, 6, 1 to 100 queues",
         "T,         0,   6, 1 to 100 queues",
-        "'',        4,   6, no name",
+        "'',        4,   6, name is empty",
         "a topic,   4,   6, may contain only",
         "T,         4,   16, not a sum",
     })

@@ -83,7 +83,7 @@ class ClusterUpgradeTest {
             }
             // An old leader does not know the question.
             if (!world.leader().isOld)
-                assertThat(finish(world).toString()).contains("runs a version that knows feature level 1");
+                assertThat(finish(world).toString()).contains("runs a version that supports only feature level 1");
             restart(world, number, false);
         }
         // One node can still go back.
@@ -118,7 +118,7 @@ class ClusterUpgradeTest {
         var world = ConsumerWorld.ofOldVersion(ReplicationMode.RAFT, 3);
         restart(world, 0, false);
         assertThat(finish(world, world.node(0)).toString())
-                .contains("n1 runs a version that knows feature level 1", "n2 runs a version");
+                .contains("n1 runs a version that supports only feature level 1", "n2 runs a version");
         for (int number = 1; number < 3; number++) restart(world, number, false);
         var asked = world.leader() == world.node(0) ? world.node(1) : world.node(0);
         assertThat(finish(world, asked)).isEqualTo(new UpgradeOutcome.Finished(FeatureLevel.NEWEST));

@@ -258,7 +258,7 @@ final class BodiesTest {
         assertThat(back.getGroupRetryPolicy().getCustomizedRetryPolicy().getNext())
                 .containsExactly(100, 2000);
         group.getGroupRetryPolicy().getCustomizedRetryPolicy().setNext(new long[] {-1});
-        assertThatThrownBy(() -> ours(group)).hasMessageContaining("a retry policy has 1 to 100 delays");
+        assertThatThrownBy(() -> ours(group)).hasMessageContaining("a retry policy must have 1 to 100 delays");
     }
 
     private static GroupConfig ours(SubscriptionGroupConfig group) {

@@ -86,7 +86,7 @@ final class NodeClockTest {
         assertThat(clock.wallMillis()).isCloseTo(clocks.getLast().wallMillis(), within(200L));
         world.runFor(60 * SECOND);
         assertThat(clock.wallMillis()).isCloseTo(clocks.getLast().wallMillis(), within(200L));
-        assertThat(clock.trouble().orElseThrow()).contains("24 hours ahead of the time that this node has seen pass");
+        assertThat(clock.trouble().orElseThrow()).contains("24 hours ahead of the time that this node has observed");
     }
 
     @Test

@@ -107,7 +107,7 @@ final class ConfigurationHistoryTest {
         history.appended(history.proposal(2, BOTH), 200);
         var other = membership("n0", "n2", "n1", "n3");
         assertThatThrownBy(() -> new ConfigurationHistory(disk, other, 200))
-                .hasMessageContaining("write 'members' in the order that the other nodes have");
+                .hasMessageContaining("list 'members' in the same order as on the other nodes");
     }
 
     @Test

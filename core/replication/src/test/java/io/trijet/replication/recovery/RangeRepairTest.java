@@ -142,7 +142,7 @@ final class RangeRepairTest {
         assertThat(cluster.promote(1, true)).isInstanceOf(PromoteOutcome.Promoted.class);
         cluster.network.healAll();
         cluster.await("ended", () -> !former.failures.isEmpty());
-        assertThat(former.failures.getFirst()).hasMessageContaining("goes on differently");
+        assertThat(former.failures.getFirst()).hasMessageContaining("diverges from the log of");
 
         former.node.kill();
         former.start();

@@ -29,6 +29,6 @@ class SnapshotReceiverTest {
     void a_larger_one_is_refused_with_the_key_to_set() {
         assertThat(take(11, 0, 6))
                 .isEqualTo(new SnapshotReceiver.Taken.Rejected(
-                        "a checkpoint of 11 bytes, at most 10 are taken: raise checkpoint-bytes"));
+                        "the checkpoint has 11 bytes, but at most 10 are accepted: raise checkpoint-bytes"));
     }
 }

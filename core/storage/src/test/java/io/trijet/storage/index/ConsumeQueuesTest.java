@@ -403,7 +403,7 @@ final class ConsumeQueuesTest {
     void the_configuration_has_limits() {
         assertThatThrownBy(() -> new IndexConfig(0, 1)).hasMessageContaining("pending entries");
         assertThatThrownBy(() -> new IndexConfig((1 << 22) + 1, 1)).hasMessageContaining("pending entries");
-        assertThatThrownBy(() -> new IndexConfig(1, 0)).hasMessageContaining("must have bytes");
+        assertThatThrownBy(() -> new IndexConfig(1, 0)).hasMessageContaining("log bytes of an index must be positive");
         assertThat(new IndexConfig(1 << 22, 1).pendingEntries()).isEqualTo(1 << 22);
     }
 }
