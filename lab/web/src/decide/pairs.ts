@@ -6,7 +6,7 @@ export function isBetweenTwo(kind: FaultKind): boolean {
   return 'peer' in kind.parameters || ['cut', 'delay', 'loss'].includes(kind.kind);
 }
 
-/** A title is a word, or a word and what it does: `Cut one direction: what it says is held back`. */
+/** A title is a word, or a word and what it does: `One-way partition: traffic from a node to a peer is held back`. */
 export function titleOf(kind: FaultKind): { word: string; what: string } {
   const colon = kind.title.indexOf(': ');
   if (colon < 0) return { word: kind.title, what: '' };

@@ -25,7 +25,7 @@ export const BUGS: readonly BugMission[] = [
   {
     id: 'bug-1',
     bug: 1,
-    title: 'Bug 1: one copy on one machine',
+    title: 'Bug 1: single point of failure',
     what: 'A single node accepts and acknowledges messages. Then it dies and its disk is lost. The same is done to the leader of three nodes that elect their leader.',
     question: 'What is left of the messages that the single node acknowledged?',
     choices: ['All: what is acknowledged is never lost', 'All but the last few', 'Nothing'],

@@ -84,13 +84,13 @@ export function rows(modes: readonly ModeResult[]): Row[] {
     crash('lost', ({ lost }) => loss(lost, count(lost))),
     crash('duplicated', ({ duplicated }) => plain(count(duplicated))),
     crash('rejected / unknown sends', ({ failed, unknown }) => plain(`${count(failed)} / ${count(unknown)}`)),
-    row('lost when the disk dies too', ({ diskLoss }) => (diskLoss == null ? NOT_TRIED : loss(diskLoss.lost, `${count(diskLoss.lost)} of ${count(diskLoss.acknowledged)}`))),
+    row('lost when the disk fails too', ({ diskLoss }) => (diskLoss == null ? NOT_TRIED : loss(diskLoss.lost, `${count(diskLoss.lost)} of ${count(diskLoss.acknowledged)}`))),
     crash('failover', ({ automatic }) => plain(automatic ? 'automatic' : 'manual')),
     crash('failover time', ({ switchMillis, handsOffMillis }) => plain(switchMillis === null ? `not within ${duration(handsOffMillis)}` : duration(switchMillis))),
-    crash('what the operator did then', (each) => plain(operator(each))),
+    crash('operator action', (each) => plain(operator(each))),
     split('split brain tried', ({ twoWriters }) => ({ text: twoWriters ? 'two writers' : 'one writer', isBad: twoWriters })),
     split('acknowledged by old / new side', ({ oldSide, newSide }) => plain(`${count(oldSide)} / ${count(newSide)}`)),
-    split('lost by healing', ({ lost }) => loss(lost, count(lost))),
+    split('lost after healing', ({ lost }) => loss(lost, count(lost))),
   ];
 }
 

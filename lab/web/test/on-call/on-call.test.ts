@@ -46,7 +46,7 @@ test('what happened?', { timeout: PATIENCE }, async () => {
   await view('History');
   await page.getByRole('link', { name: '15 minutes' }).click();
   await row('Events', new RegExp(`${DEAD} does not answer`)).waitFor();
-  await row('Events', /leads broker-b in term/).waitFor();
+  await row('Events', /is the leader of broker-b in term/).waitFor();
   await page.getByRole('region', { name: 'Messages per second' }).getByText(/stored [1-9]/).waitFor();
   await page.getByRole('region', { name: 'Lag, in messages' }).getByText(/groups [1-9]/).waitFor();
   await look('history');
@@ -84,7 +84,7 @@ test('how do I get it going?', { timeout: PATIENCE }, async () => {
   await page.getByText('The group is paused').waitFor({ state: 'detached' });
   await page.getByLabel('Quota for each broker name').fill('soon');
   await press('Set quota');
-  await page.getByText(/'soon' is no value/).waitFor();
+  await page.getByText(/'soon' is not a valid value/).waitFor();
   await page.getByLabel('Quota for each broker name').fill('1/s');
   await press('Set quota');
   await page.getByText('The quota is set.').waitFor();

@@ -59,8 +59,8 @@ function Traced({ id }: { id: string }) {
 }
 
 function fate({ known, delivered, before, failed, deadLetter }: Delivery): string {
-  if (!known) return 'not known';
-  if (!delivered) return `not delivered yet, ${count(before)} ahead of it`;
+  if (!known) return 'unknown: a broker name is not responding';
+  if (!delivered) return `not yet, ${count(before)} ahead of it`;
   if (deadLetter) return 'dead-lettered';
   return failed === 0 ? 'delivered' : `delivered, failed ${count(failed)} times`;
 }
