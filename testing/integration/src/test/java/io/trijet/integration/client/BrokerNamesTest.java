@@ -141,7 +141,7 @@ final class BrokerNamesTest {
         }
         await().atMost(TestCluster.PATIENCE)
                 .untilAsserted(() -> assertThat(trijetBroker("list")).containsPattern("broker-a +open"));
-        assertThat(trijetBroker("close broker-x")).startsWith("1\n").contains("there is no broker name broker-x");
+        assertThat(trijetBroker("close broker-x")).startsWith("1\n").contains("unknown broker name broker-x");
     }
 
     @Test

@@ -44,7 +44,7 @@ final class CommandLineTest {
         TestCluster.await("all nodes to answer")
                 .untilAsserted(() -> assertThat(run(new StatusCommand(), ""))
                         .contains(url("n0"), url("n1"), url("n2"))
-                        .doesNotContain("not asked"));
+                        .doesNotContain("not asked", "not queried"));
     }
 
     @Test
@@ -103,7 +103,7 @@ final class CommandLineTest {
         var file = Files.writeString(directory.resolve("a.yaml"), "topics:\n  big: { queues: 5000 }\n");
         assertThat(run(new ApplyCommand(), "--dry-run -f " + file))
                 .startsWith("78\n")
-                .contains(file + ":2:18: a topic has at most 1024 queues");
+                .contains(file + ":2:18: a topic can have at most 1024 queues");
         Files.writeString(file, "settings:\n  cluster:\n    retention-size: 10GB\n    retention: soon\n");
         assertThat(run(new ApplyCommand(), "--dry-run -f " + file))
                 .startsWith("78\n")

@@ -83,7 +83,7 @@ final class FilteringTest {
 
         assertThatThrownBy(consumer::start)
                 .isInstanceOf(MQClientException.class)
-                .hasMessageContaining("the SQL filter is wrong at character 8: expected a value, found '>'");
+                .hasMessageContaining("invalid SQL filter at character 8: expected a value, found '>'");
     }
 
     private void sendToBothRegions(DefaultMQProducer producer, int price) throws Exception {

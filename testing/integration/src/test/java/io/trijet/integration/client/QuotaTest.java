@@ -60,7 +60,7 @@ final class QuotaTest {
                     .orElseThrow();
             assertThat(rejection.getResponseCode()).isEqualTo(ResponseCode.SYSTEM_BUSY);
             assertThat(rejection.getErrorMessage())
-                    .contains("topic:" + topic + " is above quota-in-bytes = 1KB/s", queue.getBrokerName());
+                    .contains("topic:" + topic + " exceeds quota-in-bytes = 1KB/s", queue.getBrokerName());
             assertThat(quota("remove --topic " + topic)).startsWith(ExitCode.DONE + "\n");
             assertThat(quota("list")).doesNotContain(topic);
             Awaitility.await()

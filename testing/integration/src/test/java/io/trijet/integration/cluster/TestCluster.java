@@ -193,7 +193,7 @@ public final class TestCluster implements AutoCloseable {
 
     // ---- More nodes and broker names
 
-    /// Prepares more nodes, `n3` and so on, as `docs/operations.md` says. Their disks are formatted; nothing is
+    /// Prepares more nodes, `n3` and so on, as `docs/scaling.md` says. Their disks are formatted; nothing is
     /// started, and what runs does not know them yet. `configuration`: lines that their files have besides.
     public List<String> add(int count, String... configuration) throws Exception {
         var first = plan().nodes().getFirst();

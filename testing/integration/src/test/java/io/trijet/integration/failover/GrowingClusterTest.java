@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /// A cluster of three grows to five nodes, stands two dead ones, and shrinks to three others, under load, as
-/// `docs/operations.md` says.
+/// `docs/scaling.md` says.
 @Tag("long")
 final class GrowingClusterTest {
     private static final SendingApplication.Pace PACE =
@@ -38,10 +38,10 @@ final class GrowingClusterTest {
             try (SendingApplication traffic = cluster.send("growing", PACE)) {
                 List<String> added = cluster.add(2);
                 for (String name : added) cluster.launch(name);
-                assertThat(cluster.trijet("node", "add", "n3", "n4")).contains("there is no node 'n3' yet");
+                assertThat(cluster.trijet("node", "add", "n3", "n4")).contains("node 'n3' is not in the cluster yet");
                 assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ")
-                        .contains("any 1 of them may fail", "each broker name is kept on 3 nodes");
+                        .contains("any 1 of them may fail", "each broker name is replicated on 3 nodes");
                 for (String name : added) cluster.awaitReady(name);
                 Sends.awaitMore(traffic);
                 keepThreeCopies(cluster, traffic);
@@ -52,7 +52,7 @@ final class GrowingClusterTest {
                 assertThat(cluster.trijet("node", "remove", "n3", "n4", "--dry-run"))
                         .contains("n0 is down");
                 assertThat(cluster.trijet("node", "remove", "n0", "n1", "n2", "--dry-run"))
-                        .contains("two voters stand no failure");
+                        .contains("two voters tolerate no failure");
                 assertThat(cluster.trijet("node", "remove", "n0", "n1"))
                         .startsWith("0 ")
                         .contains("n2, n3, n4", "n0, n1 left");
@@ -60,10 +60,10 @@ final class GrowingClusterTest {
                 String successor = cluster.add(1).getFirst();
                 cluster.launch(successor);
                 assertThat(cluster.trijet("node", "replace", "n2", "--with", cluster.at(successor), "--dry-run"))
-                        .contains("these would vote: n3, n4, n5");
+                        .contains("voters would be: n3, n4, n5");
                 assertThat(cluster.trijet("node", "replace", "n2", "--with", cluster.at(successor)))
                         .startsWith("0 ")
-                        .contains("these vote now: n3, n4, n5", "n2 left the cluster");
+                        .contains("voters: n3, n4, n5; any 1 of them may fail", "n2 left the cluster");
                 Sends.awaitMore(traffic);
                 traffic.stop();
                 requireNoFailure(traffic);
@@ -94,7 +94,7 @@ final class GrowingClusterTest {
         requireNoFailure(traffic);
         assertThat(cluster.trijet("node", "copies", "all"))
                 .startsWith("0 ")
-                .contains("kept on all nodes", "group broker-c: n0, n1, n2, n3, n4");
+                .contains("replicated on all nodes", "broker name broker-c: n0, n1, n2, n3, n4");
     }
 
     /// As with `kubectl scale`: nobody types a command until one is to go.

@@ -23,7 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A running cluster gets broker names, and no node is restarted, as `docs/operations.md` says.
+/// A running cluster gets broker names, and no node is restarted, as `docs/scaling.md` says.
 @Tag("long")
 final class MoreBrokerNamesTest {
     private static final SendingApplication.Pace PACE =
@@ -51,7 +51,7 @@ final class MoreBrokerNamesTest {
                                 .asString())
                         .isEqualTo("coming");
             }
-            assertThat(adding.get()).startsWith("0 ").contains("consumers learn of it now");
+            assertThat(adding.get()).startsWith("0 ").contains("it is advertised to consumers now");
             Awaitility.await("another node to tell its address")
                     .atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(
@@ -94,7 +94,7 @@ final class MoreBrokerNamesTest {
                 .untilAsserted(() -> assertThat(Programs.runHere(new StatusCommand(), "--cluster", file))
                         .containsPattern("BROKER NAME +LEADER +n0 +n1 +n2 +n3 +n4")
                         .contains("the cluster can tolerate the failure of any one node")
-                        .doesNotContain("not asked", "would stop"));
+                        .doesNotContain("not asked", "not queried", "would become unavailable"));
     }
 
     /// Each node stores four of six new messages.

@@ -57,7 +57,7 @@ final class SingleNodeTest {
             Path reported = directory.resolve("told");
             int exitCode = run(send(cluster, "--file=" + saved), reported);
             assertThat(exitCode).as(Files.readString(reported)).isZero();
-            assertThat(Files.readString(reported)).contains("sent again 20 messages");
+            assertThat(Files.readString(reported)).contains("resent 20 messages");
             assertHas(cluster, 20);
         }
     }

@@ -124,7 +124,7 @@ final class WatchedServerTest {
 
         ProcessHandle next = awaitChild(hung.pid());
         assertThat(hung.isAlive()).isFalse();
-        assertThat(said()).contains("node does not answer, killing it node=n0 pid=" + hung.pid());
+        assertThat(said()).contains("node is not responding, killing it node=n0 pid=" + hung.pid());
         sendWithTheOfficialClient();
 
         parent.destroy();
@@ -156,7 +156,7 @@ final class WatchedServerTest {
         Process parent = start();
         awaitChild(-1).destroy();
         assertThat(exitOf(parent)).as(said()).isZero();
-        assertThat(said()).contains("node stopped by request node=n0 exit=0");
+        assertThat(said()).contains("node stopped on request node=n0 exit=0");
     }
 
     @Test
@@ -165,7 +165,7 @@ final class WatchedServerTest {
                 node.configFile(), Files.readString(node.configFile()).replace("mode = single", "mode = async"));
         assertThat(exitOf(start())).as(said()).isEqualTo(78);
         assertThat(said())
-                .contains("node refused its configuration or data, not restarting it node=n0 exit=78")
+                .contains("node rejected its configuration or data, not restarting it node=n0 exit=78")
                 .containsOnlyOnce("node started by its watchdog");
     }
 

@@ -144,7 +144,7 @@ final class WrongRecoveryTest {
         assertThat(Programs.run(accepting))
                 .startsWith("0 ")
                 .contains("broker-c was recovered by n2, in generation 1", "behind a partition");
-        assertThat(Programs.run(accepting)).startsWith("0 ").contains("broker-c was recovered before");
+        assertThat(Programs.run(accepting)).startsWith("0 ").contains("broker-c was already recovered");
     }
 
     private static boolean hasAll(ConsumingApplication consumer, SendingApplication producer) {

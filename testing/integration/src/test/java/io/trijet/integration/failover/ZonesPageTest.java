@@ -60,14 +60,14 @@ final class ZonesPageTest {
                     .contains(
                             "zone east must not fail now",
                             "without zone west, sends to broker-a, broker-b, broker-c fail")
-                    .doesNotContain("any one node may fail");
+                    .doesNotContain("can tolerate the failure of any one node");
 
             cluster.kill("n2");
             for (var node : List.of("n0", "n1")) cluster.awaitDown(node, "n2");
             assertThat(cluster.trijet("send", "--topic", "drill"))
                     .startsWith("1 ")
                     .contains("acknowledged 0");
-            assertThat(cluster.trijet("status")).contains("no replica outside of zone east is heard");
+            assertThat(cluster.trijet("status")).contains("no replica outside zone east is reachable");
             assertThat(type(cluster, blocks.get(1))).contains("acknowledged 1");
             assertThat(cluster.trijet("zone", "enforce")).startsWith("75 ");
 
@@ -101,7 +101,7 @@ final class ZonesPageTest {
                     .startsWith("0 ");
             TestCluster.await("a warning")
                     .untilAsserted(() -> assertThat(cluster.trijet("consume", "--topic", "drill", "--idle", "1"))
-                            .contains("nobody leads broker-a, broker-c"));
+                            .contains("no leader for broker-a, broker-c"));
 
             for (var node : List.of("n0", "n1")) cluster.launch(node);
             assertThat(cluster.trijet("status", "--watch", "--exit-when-healthy"))
@@ -116,7 +116,7 @@ final class ZonesPageTest {
                             "messages",
                             cluster.node("n0").data().toString(),
                             "--diverged")))
-                    .contains("broker-b has cut tails too: --broker-number 1");
+                    .contains("broker-b also has truncated tails: use --broker-number 1");
         }
     }
 
@@ -143,9 +143,9 @@ final class ZonesPageTest {
 
                 assertThat(type(cluster, blocks.get(3)))
                         .contains(
-                                "n2 would lead, and nothing is lost", "broker-a was recovered by n2", "acknowledged 1");
+                                "n2 would become the leader, and nothing is lost", "broker-a was recovered by n2", "acknowledged 1");
                 Sends.awaitMore(traffic, cluster.plan().brokerNames());
-                assertThat(cluster.trijet("status")).contains("was recovered by force");
+                assertThat(cluster.trijet("status")).contains("had a forced recovery");
 
                 cluster.wipe("n0");
                 for (var node : List.of("n0", "n1")) cluster.launch(node);
@@ -153,7 +153,7 @@ final class ZonesPageTest {
                 traffic.stop();
                 assertThat(cluster.trijet("status"))
                         .contains("zone east must not fail now")
-                        .doesNotContain("was recovered by force");
+                        .doesNotContain("had a forced recovery", "performed a forced recovery");
                 cluster.requireSound("orders", traffic.acknowledged());
             }
         }

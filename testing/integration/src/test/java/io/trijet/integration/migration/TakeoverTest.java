@@ -75,7 +75,7 @@ final class TakeoverTest {
                 long pausedAt = System.nanoTime();
                 var pausing = CompletableFuture.supplyAsync(() -> takeover.type("move", BY_TURNS, "--pause"));
                 takeover.type("move", ORDERED);
-                assertThat(pausing.get()).contains("sends to " + BY_TURNS + " fail");
+                assertThat(pausing.get()).contains("sends to " + BY_TURNS + " will fail");
                 long movedAt = System.nanoTime();
                 step("moved what is read in order", traffic);
                 close(takeover, traffic);

@@ -67,7 +67,7 @@ final class ApplyTest {
             assertThat(mqadmin("listUser -c DefaultCluster")).contains("shop");
             assertThat(apply(description(), "--dry-run"))
                     .startsWith(ExitCode.DONE + "\n")
-                    .endsWith("\nthe cluster is as the files say\n");
+                    .endsWith("\nthe cluster matches the files\n");
 
             var exported = Programs.runHere(new ExportCommand(), "--namesrv=" + namesrv);
             assertThat(exported)

@@ -150,7 +150,7 @@ final class ArchiveTest {
         Awaitility.await("a warning").atMost(TestCluster.PATIENCE).until(() -> {
             send(producer);
             var leader = cluster.leader(cluster.plan().firstBrokerName()).node().name();
-            return cluster.get(leader, "/health/ready").toString().contains("the archive s3://audits/test/ has failed");
+            return cluster.get(leader, "/health/ready").toString().contains("the archive s3://audits/test/ has been failing");
         });
     }
 

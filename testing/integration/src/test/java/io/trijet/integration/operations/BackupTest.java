@@ -60,10 +60,10 @@ final class BackupTest {
                 clients.endWithoutLag(consumer, topic);
                 moveLogsOn(clients, producer);
                 assertFirstIsFound(cluster);
-                assertThat(backUp(cluster)).contains("is whole");
+                assertThat(backUp(cluster)).contains("is complete");
                 cluster.killLeader("broker-a");
                 send(producer);
-                assertThat(backUp(cluster)).contains("is whole");
+                assertThat(backUp(cluster)).contains("is complete");
                 stored = stored(clients);
                 awaitLag(clients, stored - read);
             }

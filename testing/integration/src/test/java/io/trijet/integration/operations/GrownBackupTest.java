@@ -47,14 +47,14 @@ final class GrownBackupTest {
 
             cluster.createTopic(TOPIC, 4);
             try (var traffic = send(cluster)) {
-                assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
+                assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is complete");
                 for (var name : cluster.add(2)) cluster.launch(name);
                 assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ");
                 awaitSendsToAll(traffic);
                 traffic.stop();
                 cluster.kill("n1");
-                assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
+                assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is complete");
                 return traffic;
             }
         }

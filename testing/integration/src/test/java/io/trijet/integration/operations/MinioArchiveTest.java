@@ -65,7 +65,7 @@ final class MinioArchiveTest {
                         .start()) {
             minio.awaitReady();
             outgrowLog(cluster);
-            awaitWarning(cluster, "certificate is not accepted");
+            awaitWarning(cluster, "certificate is not trusted");
 
             Files.copy(minio.issuer(), trust, REPLACE_EXISTING);
             cluster.restartAll();
@@ -84,7 +84,7 @@ final class MinioArchiveTest {
             outgrowLog(cluster);
             awaitWarning(cluster, "the upload made no progress for 30 s");
             minio.resume();
-            TestCluster.await("no warning").until(() -> !health(cluster).contains("has failed uploads"));
+            TestCluster.await("no warning").until(() -> !health(cluster).contains("has been failing uploads"));
             assertThat(cluster.node("n0").lastLogLines(1 << 20)).noneMatch(line -> line.contains(MinioServer.SECRET));
         }
     }
@@ -194,6 +194,6 @@ final class MinioArchiveTest {
     }
 
     private static void awaitWarning(TestCluster cluster, String cause) {
-        TestCluster.await(cause).untilAsserted(() -> assertThat(health(cluster)).contains("has failed uploads", cause));
+        TestCluster.await(cause).untilAsserted(() -> assertThat(health(cluster)).contains("has been failing uploads", cause));
     }
 }

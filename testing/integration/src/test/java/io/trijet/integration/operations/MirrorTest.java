@@ -235,7 +235,7 @@ final class MirrorTest {
             assertThat(exitCodeOfMirror(SharedCluster.namesrv(), full.namesrv()))
                     .isEqualTo(ExitCode.TRY_AGAIN);
             assertThat(reported.toString())
-                    .contains("the progress of group " + group + " is not copied", "max-consumer-offsets");
+                    .contains("cannot copy the offsets of group " + group, "max-consumer-offsets");
         }
     }
 
@@ -341,7 +341,7 @@ final class MirrorTest {
     void a_topic_that_the_source_lacks_and_a_cluster_named_twice_do_not_end_with_success() {
         assertThat(exitCodeOfMirror(SharedCluster.namesrv(), elsewhere.namesrv()))
                 .isEqualTo(ExitCode.NO);
-        assertThat(reported.toString()).contains("no topic to copy by the name " + topic);
+        assertThat(reported.toString()).contains("no topic to copy that matches " + topic);
 
         var nodes = SharedCluster.plan().nodes();
         assertThat(exitCodeOfMirror(

@@ -91,8 +91,8 @@ final class OnCallTest {
         assertThat(blocks).extracting(List::size).containsExactly(1, 2, 5, 4, 2);
         typeUntil(
                 blocks.get(0).getFirst(),
-                night.dead + " is not responding",
-                "leads broker-b in term",
+                night.dead + " does not answer",
+                "is the leader of broker-b in term",
                 "topic orders created or changed \\(by a client at",
                 "Z +[1-9][0-9.]* +[1-9][0-9.]* +[0-9.]+ +[0-9.]+ +[1-9]");
         whyBehind(blocks.get(1));
@@ -127,21 +127,21 @@ final class OnCallTest {
                 .containsPattern("JAVA 5\\.\\d\\.\\d");
         assertThat(typeUntil(lines.get(1), "cause: Queue orders/broker-./. is consumed in order"))
                 .containsOnlyOnce("cause:");
-        assertThat(type("trijet group describe screens")).contains("broadcasts").doesNotContain("cause:", "LAG");
-        assertThat(type("trijet group status screens")).contains("broadcasts").doesNotContain("orders");
+        assertThat(type("trijet group describe screens")).contains("broadcast mode").doesNotContain("cause:", "LAG");
+        assertThat(type("trijet group status screens")).contains("broadcast mode").doesNotContain("orders");
         assertThat(type("trijet group describe reports")).doesNotContain("cause:");
         assertThat(run("trijet group reset screens --to-end --yes"))
                 .startsWith(ExitCode.REJECTED + "\n")
-                .contains("broadcasts");
+                .contains("broadcast mode");
         for (var verb : List.of("status", "describe", "pause"))
             assertThat(run("trijet group " + verb + " nosuch"))
                     .doesNotStartWith("0")
-                    .contains("there is no consumer group");
+                    .containsAnyOf("unknown consumer group nosuch", "consumer group 'nosuch' does not exist");
     }
 
     private static void whereIsIt(List<String> lines) {
         typeUntil(
-                lines.get(0), "mail +given up, a dead letter", "shipping +not yet, 0 before it", "reports +delivered");
+                lines.get(0), "mail +dead-lettered", "shipping +not yet, 0 ahead of it", "reports +delivered");
         var id = Pattern.compile("[0-9A-F]{32}")
                 .matcher(type(lines.get(1)))
                 .results()
@@ -150,16 +150,16 @@ final class OnCallTest {
                 .group();
         assertThat(type(lines.get(2).replace(" ID", " " + id)))
                 .containsPattern("\n  \"customer\" ?: 9007199254740993\n");
-        assertThat(type(lines.get(3))).contains("1 dead letters of mail sent again");
+        assertThat(type(lines.get(3))).contains("1 dead letters of mail redriven");
     }
 
     private static void getGoing(List<String> lines) {
-        assertThat(type(lines.get(0))).containsPattern("in all: 0 skipped, [1-9][0-9]* repeated");
+        assertThat(type(lines.get(0))).containsPattern("total: 0 skipped, [1-9][0-9]* repeated");
         assertThat(run("trijet group reset billing --to-end"))
                 .startsWith(ExitCode.REJECTED + "\n")
                 .contains("nothing was changed");
         assertThat(type("trijet group describe billing")).contains("is stuck");
-        assertThat(type(lines.get(1))).containsPattern("in all: [1-9][0-9]* skipped, 0 repeated");
+        assertThat(type(lines.get(1))).containsPattern("total: [1-9][0-9]* skipped, 0 repeated");
         assertThat(type("trijet group describe billing")).doesNotContain("is stuck");
 
         type(lines.get(2));
@@ -169,7 +169,7 @@ final class OnCallTest {
         TestCluster.await("reports catches up").until(() -> night.reported.get() >= count);
         type(lines.get(4));
         type("trijet group reset reports --to-start --yes");
-        typeUntil("trijet group describe reports", "cause: A quota slows the group down: group:reports has out = 2/s");
+        typeUntil("trijet group describe reports", "cause: The group is throttled by a quota: group:reports has out = 2/s");
     }
 
     private static void inBrowser() throws Exception {

@@ -137,7 +137,7 @@ final class SecuredClusterTest {
                 allow(admins.admin(), cluster.plan().nodes().getFirst().brokerAddress(), "one");
                 awaitTopic(ones.producer(), "one-orders");
             }
-            assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
+            assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is complete");
             BackupCommands.startAnew(cluster, backup);
 
             try (var ones = Clients.secured(cluster.namesrv(), as("one"))) {
