@@ -111,11 +111,20 @@ public final class GroupCommand {
     int delete(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = GROUP) String group,
-            @Option(names = "--with-offsets", description = "also delete its offsets") boolean withOffsets)
+            @Option(names = "--with-offsets", description = "also delete its offsets") boolean withOffsets,
+            @Option(names = "--if-exists", description = "do not fail if the group does not exist") boolean mayLack)
             throws Failure {
-        context.admin().deleteGroup(group, withOffsets);
-        return context.done(Map.of("deleted", group), "group " + group + " deleted");
+        var cluster = context.admin();
+        if (KnownNames.lacksGroup(cluster, group) && (!withOffsets || KnownNames.lacksOffsets(cluster, group))) {
+            context.done(new Deletion(group, false), "group " + group + " does not exist; nothing was deleted");
+            return mayLack ? ExitCode.DONE : ExitCode.NO;
+        }
+        cluster.deleteGroup(group, withOffsets);
+        return context.done(new Deletion(group, true), "group " + group + " deleted");
     }
+
+    /// The result of `delete`.
+    record Deletion(String deleted, boolean existed) {}
 
     @Command(
             description = "Shows why a group is lagging: the cause, rates,"

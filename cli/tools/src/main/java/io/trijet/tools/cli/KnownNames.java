@@ -26,6 +26,23 @@ final class KnownNames {
         }
     }
 
+    static boolean lacksGroup(ClusterAdmin cluster, String group) {
+        try {
+            return cluster.groups().stream().noneMatch(known -> known.name().equals(group));
+        } catch (Failure _) {
+            return false;
+        }
+    }
+
+    /// Offsets outlive a group that was deleted without them.
+    static boolean lacksOffsets(ClusterAdmin cluster, String group) {
+        try {
+            return cluster.consumeStats(group).isEmpty();
+        } catch (Failure _) {
+            return false;
+        }
+    }
+
     static boolean lacksUser(UserAdmin users, String user) {
         try {
             return users.users().stream().noneMatch(known -> known.name().equals(user));
@@ -59,8 +76,7 @@ final class KnownNames {
     /// The same for a consumer group.
     static void explainGroup(CommandContext context, String group) {
         try {
-            if (context.admin().groups().stream()
-                    .noneMatch(known -> known.name().equals(group)))
+            if (lacksGroup(context.admin(), group))
                 context.output.report("trijet: consumer group " + group + " does not exist");
         } catch (Failure _) {
             // As above.

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupConfigs;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.wire.AnsweringBroker;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/// `trijet group delete` against a cluster that has the group `orders`, and offsets of the deleted group `former`.
+final class GroupDeletionTest {
+    private final List<String> deleted = new CopyOnWriteArrayList<>();
+    private final StringWriter out = new StringWriter();
+    private volatile boolean mayList = true;
+
+    @Test
+    void an_existing_group_is_deleted() throws IOException {
+        assertThat(delete("orders")).isEqualTo(ExitCode.DONE);
+        assertThat(deleted).containsExactly("orders");
+    }
+
+    @Test
+    void an_unknown_group_is_an_error_and_nothing_is_sent() throws IOException {
+        assertThat(delete("nosuch")).isEqualTo(ExitCode.NO);
+        assertThat(delete("nosuch", "--with-offsets")).isEqualTo(ExitCode.NO);
+        assertThat(out.toString()).contains("group nosuch does not exist").doesNotContain("nosuch deleted");
+        assertThat(deleted).isEmpty();
+    }
+
+    @Test
+    void with_if_exists_an_unknown_group_is_no_error() throws IOException {
+        assertThat(delete("nosuch", "--if-exists", "-o", "json")).isEqualTo(ExitCode.DONE);
+        assertThat(out.toString()).contains("\"deleted\" : \"nosuch\"", "\"existed\" : false");
+    }
+
+    @Test
+    void offsets_that_outlived_their_group_can_be_deleted() throws IOException {
+        assertThat(delete("former")).isEqualTo(ExitCode.NO);
+        assertThat(delete("former", "--with-offsets")).isEqualTo(ExitCode.DONE);
+        assertThat(deleted).containsExactly("former");
+    }
+
+    @Test
+    void a_user_who_may_not_list_groups_can_delete_one() throws IOException {
+        mayList = false;
+        assertThat(delete("orders")).isEqualTo(ExitCode.DONE);
+        assertThat(deleted).containsExactly("orders");
+    }
+
+    private int delete(String... words) throws IOException {
+        try (var broker = new AnsweringBroker(this::respond)) {
+            var arguments = new ArrayList<>(List.of("delete", "--namesrv", broker.address()));
+            arguments.addAll(List.of(words));
+            return CommandLineProgram.parserOf(new GroupCommand())
+                    .setOut(new PrintWriter(out, true))
+                    .execute(arguments.toArray(String[]::new));
+        }
+    }
+
+    private Response respond(Frame request) {
+        return switch (request.code()) {
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> mayList
+                    ? Response.ok(new GroupConfigs(List.of(GroupConfig.named("orders")), new DataVersion(0, 0, 0)).encode())
+                    : Response.reject(ResponseCode.NO_PERMISSION, "no permission");
+            case RequestCode.GET_CONSUME_STATS -> {
+                var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
+                if ("former".equals(request.fields().get("consumerGroup")))
+                    queues.put(new MessageQueue("t", "broker-a", 0), new ConsumeStats.Progress(5, 3, 3, 0));
+                yield Response.ok(new ConsumeStats(queues, 0).encode());
+            }
+            case RequestCode.DELETE_SUBSCRIPTIONGROUP -> {
+                deleted.add(String.valueOf(request.fields().get("groupName")));
+                yield Response.ok();
+            }
+            default -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "unexpected");
+        };
+    }
+}
