@@ -131,6 +131,7 @@ public final class NodeActions {
     }
 
     @Command(
+            name = "copies",
             description = {
                 "Sets the replication factor: 3, 5, 7 or all (mode raft).",
                 "If the replication factor is below the number of nodes, adding nodes adds storage capacity."
