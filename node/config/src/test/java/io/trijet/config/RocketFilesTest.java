@@ -80,23 +80,23 @@ class RocketFilesTest {
                 # the first broker
                 cluster = rocketmq-cluster
                 groups = broker-a
-                # brokerId = 0: the leader is 0, the others are numbered by their place in members
+                # brokerId = 0: broker ids are assigned automatically (0 for the leader, the node number plus 1 for a follower)
                 topic-queues = 4
                 broker-port = 10911
-                # deleteWhen = 04: old segments are deleted as soon as they are due
+                # deleteWhen = 04: expired segments are deleted automatically within 10 s
                 retention = 120h
-                # diskMaxUsedSpaceRatio = 88: old messages are deleted early once the disk is 85 % full, and sends are refused at 95 %
+                # diskMaxUsedSpaceRatio = 88: the oldest segments may be deleted early at 85 % disk usage, and sends are rejected at 95 %
                 data = /usr/local/rocketmq/store
-                # To do: storePathCommitLog = /usr/local/rocketmq/store/commitlog: all that a node keeps lies below storePathRootDir (data): leave this key away
+                # To do: storePathCommitLog = /usr/local/rocketmq/store/commitlog: a node stores all its data under storePathRootDir (data): remove this key
                 max-message = 65536
 
                 mode = single
                 flush = async
-                # checkTransactionMessageEnable = false: undecided transactions are always checked, see transaction-check-interval
-                # enablePropertyFilter = true: SQL filters always work
+                # checkTransactionMessageEnable = false: undecided transactions are always checked; see transaction-check-interval
+                # enablePropertyFilter = true: SQL filters are always enabled
                 message-delay-level = 1s 5s 10s 30s 1m
 
-                # Only programs on this machine reach the node. For others write its address:
+                # Only local programs can reach the node. For remote clients, set its address:
                 # broker-listen = HOST:10911
                 # namesrv-listen = HOST:9876
                 """);
@@ -116,7 +116,7 @@ class RocketFilesTest {
                 dLegerSelfId = n1
                 """);
         assertThat(file)
-                .contains("# brokerRole = SYNC_MASTER: enableDLegerCommitLog says the mode\n")
+                .contains("# brokerRole = SYNC_MASTER: enableDLegerCommitLog determines the mode\n")
                 .contains("mode = raft\n")
                 .contains("members = n0@127.0.0.1:24911,n1@127.0.0.1:24912,n2@127.0.0.1:24913\nnode = n1\n")
                 .doesNotContain("To do");
@@ -138,7 +138,7 @@ class RocketFilesTest {
         assertThat(converted("fileReservedTime = soon\nbrokerNam = x\nretention = 1h\nfileReservedTime = 2\n"))
                 .contains("# To do: fileReservedTime = soon: expected a duration")
                 .contains("# To do: brokerNam = x: unknown key 'brokerNam', did you mean 'brokerName'?")
-                .contains("retention = 1h\n# To do: fileReservedTime = 2: retention is 1h above: keep one");
+                .contains("retention = 1h\n# To do: fileReservedTime = 2: retention is already set to 1h above: keep only one");
     }
 
     @Test
@@ -147,6 +147,6 @@ class RocketFilesTest {
         Files.write(file, "# 磁盘\nbrokerName = broker-a\n".getBytes(Charset.forName("GBK")));
         assertThatThrownBy(() -> new ConfigCommand().convert(file, Optional.empty()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("broker.conf is not UTF-8: save it as UTF-8 first");
+                .hasMessageContaining("broker.conf is not UTF-8: convert it first");
     }
 }
