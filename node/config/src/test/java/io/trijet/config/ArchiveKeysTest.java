@@ -95,7 +95,7 @@ final class ArchiveKeysTest {
     void virtual_hosted_style_is_rejected_where_it_gives_no_host_name() {
         for (var bucket : List.of("Audits", "my_audits", "my.audits"))
             assertThatThrownBy(() -> virtual(bucket, "https://s3.example.com"))
-                    .hasMessageContaining("'" + bucket + "' cannot begin a host name");
+                    .hasMessageContaining("'" + bucket + "' is not valid in a host name");
         for (var endpoint : List.of("http://127.0.0.1:9000", "http://[::1]:9000"))
             assertThatThrownBy(() -> virtual("audits", endpoint))
                     .hasMessageContaining("archive-endpoint needs a host name");
@@ -111,7 +111,7 @@ final class ArchiveKeysTest {
                 .hasMessageContainingAll("archive-trust cannot be used", file + ".absent");
         assertThatThrownBy(() -> settings(
                         "archive", "s3://audits", "archive-trust", file, "archive-endpoint", "http://127.0.0.1:9000"))
-                .hasMessageContaining("write https://");
+                .hasMessageContaining("use https://");
     }
 
     @ParameterizedTest

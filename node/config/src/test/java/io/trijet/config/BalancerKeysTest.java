@@ -57,11 +57,11 @@ final class BalancerKeysTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         public-host         | 10.0.0.9:10911    | without a port
-        public-host         | 0.0.0.0           | that clients reach
+        public-host         | 0.0.0.0           | that clients can reach
         public-host         | 10.0.0.8,10.0.0.9 | one host name
-        public-ports        | 30001,30001       | a port of its own
-        public-ports        | 30101,30001       | a port of its own
-        public-ports        | 65500             | a port of its own
+        public-ports        | 30001,30001       | a distinct port
+        public-ports        | 30101,30001       | a distinct port
+        public-ports        | 65500             | a distinct port
         group-ports         | none              | a port for each broker name
         proxy-protocol-from | balancer          | IP addresses or ranges
         """)

@@ -117,7 +117,7 @@ class ConfigurationTest {
     void the_same_thing_said_twice_differently_is_refused() throws Exception {
         assertThatThrownBy(() -> file("cluster", "a", "brokerClusterName", "b"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("both mean cluster, keep one");
+                .hasMessageContaining("both set cluster, keep only one");
         assertThat(file("cluster", "a", "brokerClusterName", "a").get(Keys.CLUSTER))
                 .isEqualTo("a");
     }
@@ -243,7 +243,7 @@ class ConfigurationTest {
             assertThatThrownBy(
                             () -> server("mode", "raft", "members", members, "group-ports", ports, "vip-channel", vip))
                     .isInstanceOf(ConfigException.class)
-                    .hasMessageContaining("not 2 apart, as group-ports = 11011,11111");
+                    .hasMessageContaining("not 2 apart, such as group-ports = 11011,11111");
     }
 
     /// A node that takes another broker name with its next start could not open them.
@@ -251,8 +251,8 @@ class ConfigurationTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "21000,22000,21000 | names a port twice",
-                "21000,22000,10911 | names a port twice, or that of broker-listen",
+                "21000,22000,21000 | lists a port twice",
+                "21000,22000,10911 | lists a port twice, or the port of broker-listen",
                 "21000,22000,22002 | not 2 apart"
             })
     void ports_for_broker_names_that_come_later_are_checked_too(String ports, String sentence) {
@@ -310,15 +310,15 @@ class ConfigurationTest {
             value = {
                 "mode | sync | mode SYNC needs members",
                 "members | n1@127.0.0.1:1,n2@127.0.0.1:2 | node n0 (default) is not one of members [n1, n2]",
-                "members | n0@10.1.1.1:10912 | is 10.1.1.1:10912, which is not loopback",
+                "members | n0@10.1.1.1:10912 | is 10.1.1.1:10912, which is not a loopback address",
                 "broker-listen | 0.0.0.0:10911 | set broker-host",
                 "broker-listen | 127.0.0.1:0 | broker-listen needs a port",
                 "group-ports | 1,x | expected a number",
-                "members | n0@127.0.0.1:1,n0@127.0.0.1:2 | node n0 is named twice",
+                "members | n0@127.0.0.1:1,n0@127.0.0.1:2 | node n0 is listed twice",
                 "members | n0=127.0.0.1:1 | expected node@host:port",
-                "groups | broker-a,broker-b | has one broker name",
+                "groups | broker-a,broker-b | allows one broker name",
                 "mode | raft | mode RAFT needs members",
-                "enableDLegerCommitLog | false | leave it away, and set mode",
+                "enableDLegerCommitLog | false | remove it, and set mode",
                 "election-timeout-min | 299ms | at least 3 heartbeats of 100ms, was 299ms",
                 "election-timeout-max | 899ms | at least 1.5 times election-timeout-min 600ms, was 899ms",
                 "heartbeat | 501ms | heartbeat must be 10ms to 500ms",
@@ -342,25 +342,25 @@ class ConfigurationTest {
         Files.writeString(file, "0123456789abcdef\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         assertThatThrownBy(() -> server("secret-file", file.toString()))
-                .hasMessageContaining("open to others (GROUP_READ): run chmod 600");
+                .hasMessageContaining("accessible to other users (GROUP_READ): run chmod 600");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         assertThat(server("secret-file", file.toString()).memberAddresses().secret())
                 .isPresent();
         Files.writeString(file, "0123456789abcde\n");
         assertThatThrownBy(() -> server("secret-file", file.toString()))
-                .hasMessageContaining("holds 15 bytes, needs at least 16");
+                .hasMessageContaining("has 15 bytes, but at least 16 are required");
     }
 
     @Test
     void a_missing_secret_is_told_with_how_to_make_one() {
         assertThatThrownBy(() -> server("secret-file", "/nowhere/secret"))
-                .hasMessageContaining("there is no file /nowhere/secret: make it once with 'openssl rand -hex 32'");
+                .hasMessageContaining("secret file /nowhere/secret does not exist: create it once with 'openssl rand -hex 32'");
     }
 
     @Test
     void a_missing_file_is_told_by_name() {
         assertThatThrownBy(() -> Configuration.load(Path.of("/nowhere/node.conf"), Map.of(), Map.of()))
-                .hasMessage("there is no configuration file /nowhere/node.conf");
+                .hasMessage("configuration file does not exist: /nowhere/node.conf");
     }
 
     @Test

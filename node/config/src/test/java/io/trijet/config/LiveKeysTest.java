@@ -80,7 +80,7 @@ final class LiveKeysTest {
     @Test
     void keys_that_are_read_at_the_start_name_the_file() {
         assertThatThrownBy(() -> LiveKeys.values(Map.of("data", "/elsewhere")))
-                .hasMessageContaining("data is read when a node starts");
+                .hasMessageContaining("data is read only at startup");
         assertThatThrownBy(() -> LiveKeys.key("max-parked")).hasMessageContaining("restart the node");
         assertThatThrownBy(() -> LiveKeys.key("max-parkd")).hasMessageContaining("did you mean 'max-parked'?");
     }

@@ -56,7 +56,7 @@ class SavedFilesTest {
                 .isEqualTo(new NodeId("n7"));
         assertThatThrownBy(() -> saved("data = /gr\u00f6\u00dfer\n", StandardCharsets.ISO_8859_1))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageEndingWith("node.conf: the line of 'data' is not UTF-8: save the file as UTF-8");
+                .hasMessageEndingWith("node.conf: the line with 'data' is not valid UTF-8: save the file as UTF-8");
     }
 
     @ParameterizedTest
@@ -88,16 +88,16 @@ class SavedFilesTest {
     void a_path_that_cannot_be_understood_is_refused_with_its_key() throws Exception {
         var disk = Files.createDirectory(directory.resolve("disk #2"));
         assertThatThrownBy(() -> saved("data = " + disk + "/trijet\n"))
-                .hasMessageContaining("node.conf data = '" + disk + "/trijet' (data): is what follows '#' a comment?");
+                .hasMessageContaining("node.conf data = '" + disk + "/trijet' (data): the text after '#' may be a comment");
         assertThatThrownBy(() -> saved("storePathRootDir = ${DISK}/x\n"))
                 .hasMessageContaining("storePathRootDir = '${DISK}/x'")
-                .hasMessageContaining("${DISK} is not replaced here");
+                .hasMessageContaining("${DISK} is not expanded here");
     }
 
     @Test
     void a_heading_is_refused_as_what_it_is() {
         assertThatThrownBy(() -> saved("[trijet]\nnode = n1\n"))
-                .hasMessageEndingWith("node.conf: '[trijet]' is a heading, and this file has none: delete the line");
+                .hasMessageEndingWith("node.conf: '[trijet]' is a section header, which this format does not support: delete the line");
     }
 
     /// Earlier versions took every path as it was written, and the data lies there.
@@ -126,7 +126,7 @@ class SavedFilesTest {
     @Test
     void a_key_that_is_set_twice_is_refused_unless_it_is_set_to_the_same() throws Exception {
         assertThatThrownBy(() -> saved("node = n1\ncluster = x\nnode = n2\n"))
-                .hasMessageEndingWith("node.conf: node is set twice, to 'n1' and to 'n2': keep one");
+                .hasMessageEndingWith("node.conf: node is set twice, to 'n1' and to 'n2': keep only one");
         assertThatThrownBy(() -> saved("node = n1\nNODE = n2\n")).hasMessageContaining("node is set twice");
         assertThat(saved("node = n1\nnode = n1\n").get(Keys.NODE)).isEqualTo(new NodeId("n1"));
     }
@@ -174,17 +174,17 @@ class SavedFilesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "brokerRole = SYNC_MASTER | mode SYNC needs members | brokerRole; a node alone has mode single",
+                "brokerRole = SYNC_MASTER | mode SYNC needs members | brokerRole; a standalone node uses mode single",
                 "brokerRole = SLAVE | brokerRole = 'SLAVE' (mode): expected ASYNC_MASTER or SYNC_MASTER | set mode",
                 "enableDLegerCommitLog = true | mode RAFT needs members | enableDLegerCommitLog",
                 "dLegerPeers = n0-127.0.0.1:40911;n1-127.0.0.1:40912 | dLegerPeers: write members ="
-                        + " n0@127.0.0.1:40911,n1@127.0.0.1:40912 | and brokers",
+                        + " n0@127.0.0.1:40911,n1@127.0.0.1:40912 | and set brokers",
                 "dLegerSelfId = n0 | dLegerSelfId: write node = n0 | instead",
                 "dLegerGroup = broker-a | dLegerGroup: write brokerName = broker-a | instead",
-                "storePathCommitLog = /x/commitlog | storePathCommitLog: all that a node keeps | leave this key away",
-                "enableControllerMode = true | enableControllerMode: the nodes elect their leader | mode = raft",
-                "controllerAddr = 127.0.0.1:9878 | controllerAddr: the nodes elect their leader | mode = raft",
-                "enableAcl = true | enableAcl: plain_acl.yml of RocketMQ 4 is not read | write authentication = enforcing",
+                "storePathCommitLog = /x/commitlog | storePathCommitLog: a node stores all its data | remove this key",
+                "enableControllerMode = true | enableControllerMode: the nodes elect their own leader | mode = raft",
+                "controllerAddr = 127.0.0.1:9878 | controllerAddr: the nodes elect their own leader | mode = raft",
+                "enableAcl = true | enableAcl: RocketMQ 4's plain_acl.yml is not read | set authentication = enforcing",
             })
     void another_role_is_refused_with_its_own_key(String line, String rejection, String advice) {
         assertThatThrownBy(() -> ServerConfig.of(saved(BROKER + line + "\n"), "c1"))
@@ -207,7 +207,7 @@ class SavedFilesTest {
         assertThatThrownBy(() -> ServerConfig.of(saved(line + "\n"), "c1"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("node.conf " + line.substring(0, line.indexOf(' ')) + ": ")
-                .hasMessageContaining("finds no IP address for the host 'mq1..invalid'");
+                .hasMessageContaining("cannot resolve the host 'mq1..invalid'");
     }
 
     @Test
@@ -217,8 +217,8 @@ class SavedFilesTest {
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
         var text = "mode = raft\nmembers = n0@10.0.0.1:10912,n1@10.0.0.2:10912\nsecret-file = " + secret + "\n";
         assertThatThrownBy(() -> ServerConfig.of(saved(text), "c1"))
-                .hasMessageContaining("clients are told 127.0.0.1:10911 (default), which only this machine reaches,"
-                        + " while member n1 is at 10.0.0.2:10912: set broker-listen");
+                .hasMessageContaining("the advertised address 127.0.0.1:10911 (default) is reachable only from this machine,"
+                        + " but member n1 is at 10.0.0.2:10912: set broker-listen");
         var meant = ServerConfig.of(saved(text + "broker-host = 127.0.0.1\n"), "c1");
         assertThat(meant.node().shards()).hasSize(3);
     }

@@ -216,7 +216,7 @@ class FileDiskTest {
                             String.valueOf(done.poll(10, TimeUnit.SECONDS)),
                             String.valueOf(done.poll(10, TimeUnit.SECONDS))))
                     .containsExactly("first failed", "second failed");
-            assertThatThrownBy(file::fsync).hasMessageContaining("an earlier force of file 1 failed");
+            assertThatThrownBy(file::fsync).hasMessageContaining("an earlier fsync of file 1 failed");
         }
     }
 

@@ -69,7 +69,7 @@ class HandshakeTest {
         var acceptor = acceptor(SECRET, 2);
         var challenge = answer(acceptor.step(dialler.hello()));
         assertThat(challenge).isEqualTo(nonce(2));
-        assertThat(rejection(acceptor.step(answer(dialler.step(challenge))))).contains("n0", "could not prove");
+        assertThat(rejection(acceptor.step(answer(dialler.step(challenge))))).contains("n0", "failed to authenticate");
     }
 
     @Test
@@ -78,7 +78,7 @@ class HandshakeTest {
         var challenge = nonce(2);
         answer(dialler.step(challenge));
         var pretended = Handshake.acceptProof(secret("a guess that is wrong"), dialler.hello(), challenge);
-        assertThat(rejection(dialler.step(pretended))).contains("could not prove");
+        assertThat(rejection(dialler.step(pretended))).contains("failed to authenticate");
     }
 
     @Test
@@ -91,7 +91,7 @@ class HandshakeTest {
 
         var second = acceptor(SECRET, 3);
         answer(second.step(hello));
-        assertThat(rejection(second.step(proof))).contains("could not prove");
+        assertThat(rejection(second.step(proof))).contains("failed to authenticate");
     }
 
     @Test
@@ -99,14 +99,14 @@ class HandshakeTest {
         var dialler = new Dialler(SECRET, nonce(1), () -> new byte[] {1}, "c1", N0, N1);
         var acceptor = new Acceptor(SECRET, nonce(2), () -> new byte[] {2}, "c1", N1, Predicate.isEqual(N0));
         var passedOn = answer(dialler.step(answer(acceptor.step(dialler.hello()))));
-        assertThat(rejection(acceptor.step(passedOn))).contains("could not prove");
+        assertThat(rejection(acceptor.step(passedOn))).contains("failed to authenticate");
     }
 
     @Test
     void ones_own_proof_is_not_accepted_back() {
         var dialler = dialler(SECRET, "c1", 1);
         var proof = answer(dialler.step(nonce(2)));
-        assertThat(rejection(dialler.step(proof))).contains("could not prove");
+        assertThat(rejection(dialler.step(proof))).contains("failed to authenticate");
     }
 
     @Test
@@ -114,7 +114,7 @@ class HandshakeTest {
         assertThat(rejection(acceptor(SECRET, 2).step(dialler(SECRET, "c2", 1).hello())))
                 .contains("cluster id c2");
         var misdirected = new Dialler(SECRET, nonce(1), () -> new byte[0], "c1", N0, new NodeId("n2"));
-        assertThat(rejection(acceptor(SECRET, 2).step(misdirected.hello()))).contains("looks for node n2");
+        assertThat(rejection(acceptor(SECRET, 2).step(misdirected.hello()))).contains("expects node n2");
         var stranger = new Dialler(SECRET, nonce(1), () -> new byte[0], "c1", new NodeId("n7"), N1);
         assertThat(rejection(acceptor(SECRET, 2).step(stranger.hello()))).contains("n7");
     }

@@ -501,7 +501,7 @@ class TcpNetworkTest {
         var far = new TreeMap<>(members);
         far.put(N1, new Address("192.0.2.1", 10_912));
         assertThatThrownBy(() -> new MemberAddresses("c1", N0, address(N0), far, Optional.empty()))
-                .hasMessageContaining("member n1 is 192.0.2.1:10912, which is not loopback")
+                .hasMessageContaining("member n1 is 192.0.2.1:10912, which is not a loopback address")
                 .hasMessageContaining("secret-file");
         assertThatThrownBy(
                         () -> new MemberAddresses("c1", N0, new Address("0.0.0.0", 10_912), members, Optional.empty()))

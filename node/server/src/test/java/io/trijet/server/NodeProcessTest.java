@@ -102,13 +102,13 @@ class NodeProcessTest {
         var node = ready();
         node.getOutputStream().close();
         assertThat(exitOf(node)).as(said("server")).isZero();
-        assertThat(said("server")).contains("parent process is gone", "drained=true");
+        assertThat(said("server")).contains("parent process has exited", "drained=true");
     }
 
     @Test
     void an_unformatted_directory_is_refused_with_78_and_what_to_do() throws Exception {
         assertThat(exitOf(run("server"))).isEqualTo(78);
-        assertThat(said("server")).contains("there is no data directory", "trijet format");
+        assertThat(said("server")).contains("data directory ", ") does not exist", "trijet format");
     }
 
     @Test

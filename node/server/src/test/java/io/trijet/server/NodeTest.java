@@ -372,7 +372,7 @@ class NodeTest {
     void a_misspelt_field_is_not_taken_for_one_that_is_left_out(String path) throws Exception {
         var rejected = post(path, "application/json", "{\"brokername\":\"broker-b\"}");
         assertThat(rejected.statusCode()).isEqualTo(400);
-        assertThat(rejected.body()).contains("there is no field 'brokername'");
+        assertThat(rejected.body()).contains("unknown field 'brokername'");
     }
 
     @Test
@@ -466,7 +466,7 @@ class NodeTest {
         for (var wrong : List.of("-1", "120001", "1.5", "\"35\"")) {
             var rejected = post("/v1/drain", "application/json", "{\"lingerMillis\":" + wrong + "}");
             assertThat(rejected.statusCode()).isEqualTo(400);
-            assertThat(rejected.body()).contains("give milliseconds from 0 to 120000");
+            assertThat(rejected.body()).contains("specify milliseconds from 0 to 120000");
         }
         assertThat(get("/health/ready").statusCode()).isEqualTo(200);
         assertThat(post("/v1/drain", "application/json", "{\"lingerMillis\":120000}")

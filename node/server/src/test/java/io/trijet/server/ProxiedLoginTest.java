@@ -221,7 +221,7 @@ final class ProxiedLoginTest {
         for (var credentials : List.of(logIn(KEPT).cookie(), bearer())) {
             var denied = ask("GET /v1/access", KEPT, credentials);
             assertThat(denied.status()).isEqualTo(403);
-            assertThat(denied.text).contains("No role of this cluster: " + held);
+            assertThat(denied.text).contains("No role in this cluster: " + held);
         }
         assertThat(logLines).filteredOn(line -> line.contains(held)).hasSize(2);
     }
@@ -252,7 +252,7 @@ final class ProxiedLoginTest {
     @Test
     void an_error_of_the_provider_is_shown_with_its_description() throws Exception {
         var reply = ask("GET /login/callback?error=invalid_scope&error_description=no+scope+groups", KEPT);
-        assertThat(reply.text).contains("the provider says: invalid_scope: no scope groups");
+        assertThat(reply.text).contains("the provider returned an error: invalid_scope: no scope groups");
         assertThat(logLines).anyMatch(line -> line.contains("invalid_scope"));
     }
 

@@ -168,7 +168,7 @@ final class RegistrationsTest {
                 .atMost(Duration.ofSeconds(30))
                 .until(
                         this::health,
-                        text -> text.contains("another cluster's broker at 127.0.0.1:1 has this name there"));
+                        text -> text.contains("a broker of another cluster, at 127.0.0.1:1, is registered under this name"));
         assertThat(nameServer.addresses(NAME)).containsExactly(Map.entry(0L, "127.0.0.1:1"));
         assertThat(nameServer.requests()).doesNotContain(RequestCode.REGISTER_BROKER);
         nameServer.remove(NAME);
@@ -189,7 +189,7 @@ final class RegistrationsTest {
         start();
         Awaitility.await("the refusal to be told")
                 .atMost(Duration.ofSeconds(30))
-                .until(this::health, text -> text.contains("it answered request 103 with 16"));
+                .until(this::health, text -> text.contains("it responded to request 103 with code 16"));
         nameServer.answerWith(ResponseCode.SUCCESS);
         awaitRegistered();
     }

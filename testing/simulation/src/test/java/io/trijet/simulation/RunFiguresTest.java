@@ -12,7 +12,7 @@ final class RunFiguresTest {
         var both = one.plus(one);
         assertThat(both.perCpuMinute(120 * RunPlan.SECOND))
                 .isEqualTo(
-                        "per CPU minute: 3,000,000 events, 500 acknowledged messages, 7 elections, 2 cuts, 9 recoveries;"
+                        "per CPU minute: 3,000,000 events, 500 acknowledged messages, 7 elections, 2 truncations, 9 recoveries;"
                                 + " 2.0 CPU minutes for 1.0 virtual hours");
     }
 

@@ -91,7 +91,7 @@ final class SlowNodeTest {
             slowDisk(0, 10);
             sendFor(10 + rest);
             assertThat(scene.leads(scene.member(0))).isFalse();
-            assertThat(warnings(0)).singleElement().asString().contains("leads again in");
+            assertThat(warnings(0)).singleElement().asString().contains("may lead again in");
             sendFor(20);
             assertThat(scene.leads(scene.member(0))).isTrue();
             assertThat(warnings(0)).isEmpty();

@@ -118,7 +118,7 @@ final class UserChangesTest {
                     .orElseThrow()
                     .access()
                     .rejection(given, OperatorAccess.toCluster(Action.GET), "test", "10.0.0.1")
-                    .filter(why -> why.contains("no such user") || why.contains("does not know"))
+                    .filter(why -> why.contains("the user does not exist") || why.contains("has not loaded"))
                     .isEmpty();
         }
     }

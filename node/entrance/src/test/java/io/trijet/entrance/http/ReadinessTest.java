@@ -86,7 +86,7 @@ class ReadinessTest {
         var health = Health.of(reasons(), Optional.of(view()), List.of("the certificate expires"));
         assertThat(health.isReady()).isTrue();
         assertThat(health.notes())
-                .containsExactly("sends to broker-a are refused here: the disk is full", "the certificate expires");
+                .containsExactly("sends to broker-a are rejected on this node: the disk is full", "the certificate expires");
     }
 
     @Test
@@ -106,7 +106,7 @@ class ReadinessTest {
         assertThat(reasons())
                 .singleElement()
                 .asString()
-                .contains("broker-a", "4096 bytes", "stop no other node meanwhile");
+                .contains("broker-a", "4096 bytes", "do not stop another node meanwhile");
     }
 
     @Test
@@ -124,10 +124,10 @@ class ReadinessTest {
         assertThat(reasons())
                 .singleElement()
                 .asString()
-                .contains("hears all others", "overloaded")
+                .contains("can reach all others", "overloaded")
                 .doesNotContain("Start");
         otherState = MemberHealth.State.DOWN;
-        assertThat(reasons()).singleElement().asString().contains("Not heard here: n1 for 12 s", "Start them if");
+        assertThat(reasons()).singleElement().asString().contains("Unreachable from this node: n1 for 12 s", "Start them if");
     }
 
     @Test
@@ -145,7 +145,7 @@ class ReadinessTest {
         assertThat(reasons())
                 .singleElement()
                 .asString()
-                .contains("Start all nodes", "Delete none")
+                .contains("Start all nodes", "Do not delete any data directory")
                 .doesNotContain("trijet format");
     }
 
@@ -155,7 +155,7 @@ class ReadinessTest {
         hasCaughtUp = false;
         role = "learner";
         voters = Set.of(LEADER);
-        assertThat(reasons()).singleElement().asString().contains("follows it without a vote", "start [n1]");
+        assertThat(reasons()).singleElement().asString().contains("is not one of its voters", "start [n1]");
     }
 
     @Test

@@ -123,9 +123,9 @@ final class LoginFlowTest {
         var begun = flow.begin(ORIGIN, "", false);
         var location = back(begun);
         var other = flow.begin(ORIGIN, "", false);
-        assertThatThrownBy(() -> finish(other, location)).hasMessageContaining("did not begin");
+        assertThatThrownBy(() -> finish(other, location)).hasMessageContaining("was not started here by this browser");
         assertThat(finish(begun, location).cookie()).isNotEmpty();
-        assertThatThrownBy(() -> finish(begun, location)).hasMessageContaining("did not take the code");
+        assertThatThrownBy(() -> finish(begun, location)).hasMessageContaining("rejected the authorization code");
 
         var late = flow.begin(ORIGIN, "", false);
         var lateLocation = back(late);
@@ -145,9 +145,9 @@ final class LoginFlowTest {
     @Test
     void a_token_of_another_log_in_is_refused() {
         provider.change = claims -> claims.claim("nonce", "of another");
-        assertThatThrownBy(this::logIn).hasMessageContaining("another log-in");
+        assertThatThrownBy(this::logIn).hasMessageContaining("another login");
         provider.change = claims -> claims.claim("nonce", null);
-        assertThatThrownBy(this::logIn).hasMessageContaining("another log-in");
+        assertThatThrownBy(this::logIn).hasMessageContaining("another login");
     }
 
     @Test
@@ -170,7 +170,7 @@ final class LoginFlowTest {
         provider.needsGroupsScope = true;
         assertThat(logIn().person().explanation())
                 .startsWith(
-                        "No role of this cluster: the token had no claim 'groups' (oidc-roles-claim), only ['aud',");
+                        "No role in this cluster: the token had no claim 'groups' (oidc-roles-claim), only ['aud',");
         scopes = List.of("openid", "groups");
         assertThat(logIn().person().roles()).containsExactly("operators");
     }
@@ -250,14 +250,14 @@ final class LoginFlowTest {
 
     @Test
     void a_discovery_document_must_name_this_issuer_and_safe_endpoints() {
-        assertDiscoveryFails(page -> page.replace("\",\"authorization_", "/other\",\"authorization_"), "calls itself");
+        assertDiscoveryFails(page -> page.replace("\",\"authorization_", "/other\",\"authorization_"), "its issuer is");
         for (var endpoint : List.of("/authorize", "/token", "/keys"))
             assertDiscoveryFails(
                     page -> page.replace(provider.issuer() + endpoint, "ftp://127.0.0.1" + endpoint),
                     "expected https://");
         assertDiscoveryFails(page -> page.replace("jwks_uri", "other"), "it has no jwks_uri");
         for (var text : List.of("<html>", "null", "[]", "{}", "{\"issuer\":\"\"}", "{\"issuer\":\"a:b?c\"}"))
-            assertDiscoveryFails(_ -> text, "does not say how to log in");
+            assertDiscoveryFails(_ -> text, "cannot get the discovery document");
     }
 
     @Test
@@ -280,10 +280,10 @@ final class LoginFlowTest {
     @Test
     void a_provider_that_does_not_answer_is_asked_again_after_a_while() {
         provider.close();
-        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("does not say how to log in");
-        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("did not answer a moment ago");
+        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("cannot get the discovery document");
+        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("did not respond to a recent request");
         now = now.plusSeconds(6);
-        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("does not say how to log in");
+        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("cannot get the discovery document");
     }
 
     @Test

@@ -32,7 +32,7 @@ final class ProviderClientTest {
             var page = URI.create("http://127.0.0.1:" + server.getLocalPort() + "/");
             assertThatThrownBy(() -> client.send(new HTTPRequest(HTTPRequest.Method.GET, page)))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("did not answer within 500 ms");
+                    .hasMessageContaining("did not respond within 500 ms");
             answering.join();
         }
     }

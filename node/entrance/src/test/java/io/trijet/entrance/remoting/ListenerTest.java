@@ -304,7 +304,7 @@ class ListenerTest {
                 .hasValueSatisfying(
                         why -> assertThat(why)
                                 .isEqualTo(
-                                        "2 connections: the process may open 12 files (ulimit -n), and keeps 10 for itself (files-kept)"));
+                                        "2 connections: the process may open 12 files (ulimit -n) and reserves 10 for itself (files-kept)"));
         var allowed = List.of(connect(), connect());
         assertThat(isClosed(connect())).isTrue();
         awaitCount(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
@@ -430,7 +430,7 @@ class ListenerTest {
                     .until(() -> listener.trouble().isPresent());
             assertThat(listener.trouble().orElseThrow())
                     .contains(address.toString())
-                    .contains("cannot be opened again");
+                    .contains("cannot be reopened");
             assertThat(meter.count(ServerMetric.CLIENT_PORTS_NOT_OPENED)).isPositive();
         }
         awaitServed();

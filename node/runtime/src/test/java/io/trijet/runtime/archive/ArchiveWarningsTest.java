@@ -36,7 +36,7 @@ final class ArchiveWarningsTest {
                     .isTrue();
             assertThat(ArchiveWarningsTest.<String>succeeds(answer -> archive.delete("c1", lane, answer)))
                     .isTrue();
-            assertThat(archive.warnings()).singleElement().asString().contains("has failed uploads");
+            assertThat(archive.warnings()).singleElement().asString().contains("has been failing uploads");
             assertThat(meter.count(ServerMetric.ARCHIVE_CALLS_FAILED)).isEqualTo(1);
 
             assertThat(ArchiveWarningsTest.<Long>succeeds(answer -> archive.put("c1/1", new Zeros(1), lane, answer)))
@@ -74,8 +74,8 @@ final class ArchiveWarningsTest {
         fail(health, Operation.READ, "missing", START.plusSeconds(20));
         assertThat(health.warnings(START.plusSeconds(30)))
                 .containsExactly(
-                        "the archive s3://audits/ has failed uploads for 30 s, so old messages stay on the nodes' disks: full",
-                        "the archive s3://audits/ has failed reads for 10 s, so archived messages cannot be read: missing");
+                        "the archive s3://audits/ has been failing uploads for 30 s, so old messages stay on the nodes' disks: full",
+                        "the archive s3://audits/ has been failing reads for 10 s, so archived messages cannot be read: missing");
     }
 
     @Test

@@ -101,7 +101,7 @@ final class BucketStoreTest {
             storage.reject(400, "Odd", fits + "x");
             assertThatThrownBy(() -> store.delete("1")).hasMessageEndingWith(" " + fits + "...");
             storage.answer(413, "<html><body>too large");
-            assertThatThrownBy(() -> store.delete("1")).hasMessageEndingWith("rejects the request: HTTP 413");
+            assertThatThrownBy(() -> store.delete("1")).hasMessageEndingWith("rejected the request: HTTP 413");
         }
     }
 
@@ -116,7 +116,7 @@ final class BucketStoreTest {
                     trusting(storage.endpoint("storage.test"))))
                 try (var store = Loopback.open(wrong)) {
                     assertThatThrownBy(() -> store.delete("1"))
-                            .hasMessageContainingAll("certificate is not accepted", "archive-trust");
+                            .hasMessageContainingAll("certificate is not trusted", "archive-trust");
                 }
             assertThat(storage.requests).isEmpty();
             try (var store = Loopback.open(trusting(endpoint))) {

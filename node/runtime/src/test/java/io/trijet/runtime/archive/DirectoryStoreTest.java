@@ -46,7 +46,7 @@ final class DirectoryStoreTest {
             store.delete("c1/broker-a/1");
             store.delete("c1/broker-a/1");
             assertThat(store.get("c1/broker-a/2", 0, 6)).asString(UTF_8).isEqualTo("second");
-            assertThatThrownBy(() -> store.get("c1/broker-a/1", 0, 1)).hasMessageContaining("there is no file");
+            assertThatThrownBy(() -> store.get("c1/broker-a/1", 0, 1)).hasMessageContaining("file not found");
         }
     }
 
@@ -64,7 +64,7 @@ final class DirectoryStoreTest {
         try (var store = new DirectoryStore(directory)) {
             store.put("c1/broker-a/1", new Text("first", true));
             var part = Files.writeString(directory.resolve("c1/broker-a/2.part"), "sec");
-            assertThatThrownBy(() -> store.get("c1/broker-a/2", 0, 1)).hasMessageContaining("there is no file");
+            assertThatThrownBy(() -> store.get("c1/broker-a/2", 0, 1)).hasMessageContaining("file not found");
             store.delete("c1/broker-a/2");
             assertThat(part).doesNotExist();
         }
@@ -82,7 +82,7 @@ final class DirectoryStoreTest {
     @Test
     void no_name_leads_out_of_the_directory() {
         try (var store = new DirectoryStore(directory)) {
-            assertThatThrownBy(() -> store.get("../secret", 0, 1)).hasMessageContaining("not a name");
+            assertThatThrownBy(() -> store.get("../secret", 0, 1)).hasMessageContaining("invalid object name");
         }
     }
 }

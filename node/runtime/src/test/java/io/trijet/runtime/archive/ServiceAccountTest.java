@@ -77,7 +77,7 @@ final class ServiceAccountTest {
                 "<ErrorResponse><Error><Code>AccessDenied</Code><Message>Not authorized</Message></Error></ErrorResponse>");
         try (var store = open(new Access.Environment(true))) {
             assertThatThrownBy(() -> store.delete("1"))
-                    .hasMessageContaining("does not get the role " + ROLE + ": AccessDenied (HTTP 403) Not authorized")
+                    .hasMessageContaining("cannot assume the role " + ROLE + ": AccessDenied (HTTP 403) Not authorized")
                     .hasMessageNotContaining("first-token");
             assertThat(storage.requests).isEmpty();
             sts.grant("ASIA1", Duration.ofHours(1));

@@ -52,7 +52,7 @@ final class NodeTlsTest {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> !tls.warnings().isEmpty());
-            assertThat(tls.warnings()).singleElement().asString().contains("one before stays", "does not belong");
+            assertThat(tls.warnings()).singleElement().asString().contains("previous one stays in use", "does not match");
             assertThat(changed).isEmpty();
 
             replace(other.key(), files.key());
@@ -67,7 +67,7 @@ final class NodeTlsTest {
         replace(TestCertificates.issue("other", List.of()).key(), files.key());
         assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("does not belong to the certificate");
+                .hasMessageContaining("does not match the certificate");
         Files.writeString(files.key(), "-----BEGIN PRIVATE KEY-----\nnonsense\n");
         assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
                 .isInstanceOf(IOException.class)

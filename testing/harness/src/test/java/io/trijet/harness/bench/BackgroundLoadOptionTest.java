@@ -15,14 +15,14 @@ final class BackgroundLoadOptionTest {
     void what_is_asked_for_is_read() {
         assertThat(BackgroundLoadOption.parse("waiting=5000"))
                 .isEqualTo(new BackgroundLoadOption(BackgroundLoadOption.Kind.WAITING, 5_000));
-        assertThat(BackgroundLoadOption.parse("backlog=10240").describe()).startsWith("10240 MiB of messages");
+        assertThat(BackgroundLoadOption.parse("backlog=10240").describe()).startsWith("10240 MiB of backlog");
     }
 
     @Test
     void what_is_not_understood_is_told_with_what_would_be() {
         assertThatThrownBy(() -> BackgroundLoadOption.parse("thunder=3"))
                 .hasMessageContaining("'thunder'")
-                .hasMessageContaining("idle=N: N connections that say nothing")
+                .hasMessageContaining("idle=N: N idle connections")
                 .hasMessageContaining("backlog=N");
         assertThatThrownBy(() -> BackgroundLoadOption.parse("idle"))
                 .hasMessage("--beside idle=N needs a number, not ''");
@@ -50,7 +50,7 @@ final class BackgroundLoadOptionTest {
         assertThat(text)
                 .contains("BESIDE 5 things")
                 .contains("all 5 were there")
-                .contains("changes of leader beside it: 0");
+                .contains("leader changes under background load: 0");
     }
 
     private static BenchReport report(double perSecond, double p99, double cpuPerMillion) {

@@ -51,7 +51,7 @@ final class ReadReportTest {
                 new BenchReport.Machine(2, "25", "Linux 6", 0.1));
         assertThat(report.toText())
                 .contains("2 groups of one official push consumer each read 125,000 messages of 1024 bytes")
-                .contains("100,000 messages/s, 97.7 MiB/s over 2.0 s, after 49,999 of warm-up")
+                .contains("100,000 messages/s, 97.7 MiB/s over 2.0 s, after 49,999 warm-up messages")
                 .containsPattern("\\n +249999 +1 +7\\n")
                 .containsPattern("n0 .* 4.0 ");
         var json = JsonMapper.builder().build();

@@ -78,7 +78,7 @@ final class LabPauseTest {
     @Test
     void nodes_stand_still_until_the_command_is_done_which_is_said_in_one_line() throws Exception {
         try (var _ = lab("--url", url()).hold(reported::add)) {
-            assertThat(reported).containsExactly("your nodes n0, n1 are stopped (--beside-lab leaves them alone)");
+            assertThat(reported).containsExactly("your nodes n0, n1 are stopped (--beside-lab keeps them running)");
             assertThat(released.getCount()).isEqualTo(1);
         }
         assertThat(released.await(30, TimeUnit.SECONDS)).isTrue();
@@ -94,7 +94,7 @@ final class LabPauseTest {
     @Test
     void a_lab_that_refuses_goes_on_and_where_there_is_none_nothing_is_said() throws Exception {
         lab("--url", url() + "/elsewhere").hold(reported::add).close();
-        assertThat(reported).singleElement().asString().contains("goes on beside this");
+        assertThat(reported).singleElement().asString().contains("keeps running alongside this command");
         server.stop(0);
         lab("--url", url()).hold(reported::add).close();
         assertThat(reported).hasSize(1);

@@ -78,6 +78,6 @@ final class StartProgressTest {
         var progress = after(Map.of("n0", recovering, "n1", recovering, "n2", new Sign(3, "", OptionalLong.of(0), 0)));
         assertThat(progress.words(2 * SECOND)).isEqualTo("n0, n1: the log is being recovered; n2: ready");
         assertThat(progress.words(21 * SECOND))
-                .isEqualTo("nothing has moved for 20 s; n0, n1: the log is being recovered; n2: ready");
+                .isEqualTo("no progress for 20 s; n0, n1: the log is being recovered; n2: ready");
     }
 }

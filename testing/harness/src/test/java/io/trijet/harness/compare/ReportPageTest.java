@@ -43,14 +43,14 @@ final class ReportPageTest {
                         "Linux &lt;6&gt;",
                         "raft: killed",
                         "mode raft",
-                        "2500 of warm-up");
+                        "2500 warm-up messages");
     }
 
     @Test
     void it_does_not_call_a_node_dead_that_the_operator_had_to_start() {
         assertThat(page(Results.automatic("raft"), Results.inVain("single")))
-                .contains("stays dead until the end, but was started again in single.");
-        assertThat(page(Results.automatic("raft"), Results.helped("async"))).contains("stays dead until the end.");
+                .contains("stays down until the end, but was restarted in single.");
+        assertThat(page(Results.automatic("raft"), Results.helped("async"))).contains("stays down until the end.");
     }
 
     @Test

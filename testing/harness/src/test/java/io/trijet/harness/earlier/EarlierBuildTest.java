@@ -89,7 +89,7 @@ final class EarlierBuildTest {
         launcher(1_500, 2);
         assertThatThrownBy(() -> new BuildRounds(checkout(), earlier, List.of("bench"), _ -> {}).run(1))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("exit code 2");
+                .hasMessageContaining("exited with code 2");
     }
 
     @Test

@@ -42,6 +42,6 @@ final class KafkaPlanTest {
 
     @Test
     void the_report_says_that_nothing_is_forced() {
-        assertThat(plan.describe()).contains("Apache Kafka 4.0.0", "acks=all", "forces nothing to disk");
+        assertThat(plan.describe()).contains("Apache Kafka 4.0.0", "acks=all", "does not fsync");
     }
 }

@@ -74,7 +74,7 @@ final class PeerJarsTest {
         var failure =
                 failure(new PeerJars(PeerProduct.ROCKETMQ, directory.resolve("cache/rocketmq"), "/no/such/maven"));
         assertThat(failure.code()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(failure).hasMessageContaining("'/no/such/maven' does not start");
+        assertThat(failure).hasMessageContaining("'/no/such/maven' could not be started");
         assertThat(failure.hint()).contains("install Maven");
         assertNothingIsLeft();
     }

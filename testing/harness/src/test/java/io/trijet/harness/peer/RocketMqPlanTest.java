@@ -83,7 +83,7 @@ final class RocketMqPlanTest {
                         "-pm", "local", "-n", "127.0.0.1:20000", "-pc", "/place/proxy.conf", "-bc", "/place/n0.conf");
         assertThat(plan(ClusterMode.SINGLE, Flush.ASYNC).endpoints()).isEmpty();
         assertThatThrownBy(() -> new RocketMqPlan(ClusterMode.SYNC, Flush.ASYNC, Path.of("/place"), 20_000, true))
-                .hasMessageContaining("as in mode single");
+                .hasMessageContaining("corresponds to mode single");
     }
 
     @Test
@@ -95,8 +95,8 @@ final class RocketMqPlanTest {
                         "dLegerSelfId=n1\n",
                         "dLegerPeers=n0-127.0.0.1:20014;n1-127.0.0.1:20022;n2-127.0.0.1:20030\n")
                 .doesNotContain("brokerRole", "flushDiskType");
-        assertThat(plan.describe()).contains("after the answer (DLedger has no other way)");
-        assertThat(plan(ClusterMode.RAFT, Flush.ASYNC).describe()).doesNotContain("no other way");
+        assertThat(plan.describe()).contains("after the response (DLedger has no synchronous flush)");
+        assertThat(plan(ClusterMode.RAFT, Flush.ASYNC).describe()).doesNotContain("no synchronous flush");
         assertThat(RocketMqPlan.word(ClusterMode.RAFT)).isEqualTo("dledger");
     }
 }

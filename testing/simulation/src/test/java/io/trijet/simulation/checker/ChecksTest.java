@@ -85,8 +85,8 @@ final class ChecksTest {
         both(1, "m1");
         both(2, "m2");
         assertThat(violations())
-                .anyMatch(each -> each.contains("m1 is 2 times"))
-                .anyMatch(each -> each.contains("m2 is 1 times") && each.contains("0 attempts"));
+                .anyMatch(each -> each.contains("m1 is stored 2 times"))
+                .anyMatch(each -> each.contains("m2 is stored 1 times") && each.contains("0 attempts"));
     }
 
     @Test
@@ -96,7 +96,7 @@ final class ChecksTest {
         n1.add(QUEUE, new Message(0, "m1", 99, 0));
         both(1, "ghost");
         assertThat(violations())
-                .anyMatch(each -> each.startsWith("nothing is phantom: nobody sent") && each.contains("ghost"))
+                .anyMatch(each -> each.startsWith("nothing is phantom: message") && each.contains("was never sent") && each.contains("ghost"))
                 .anyMatch(each -> each.contains("was sent with digest"));
     }
 
@@ -151,9 +151,9 @@ final class ChecksTest {
         }
         pulled(10, 0, message(0, "m0"));
         pulled(11, 2, message(2, "m2"));
-        assertThat(violations()).singleElement().asString().contains("never given", "m1");
+        assertThat(violations()).singleElement().asString().contains("never received", "m1");
         pulled(12, 0, message(0, "m0"), message(2, "m2"));
-        assertThat(violations()).anyMatch(each -> each.contains("got offset 2 where 1 should be"));
+        assertThat(violations()).anyMatch(each -> each.contains("got offset 2 instead of 1"));
     }
 
     @Test
@@ -214,14 +214,14 @@ final class ChecksTest {
         allowance = bySize(3 * SIZE);
         pulled(9, 0, message(0, "m0"));
         pulled(11, 2, message(2, "m2"));
-        assertThat(violations()).singleElement().asString().contains("was never given m1", "deleted since");
+        assertThat(violations()).singleElement().asString().contains("never received m1", "since deleted");
         moved(10, 1, 2);
         assertThat(violations()).isEmpty();
         moved(12, 3, 4);
         pulled(13, 4, message(4, "m4"));
         sent(12, "m4", 1, SendOutcome.OK, 4);
         both(4, "m4");
-        assertThat(violations()).as("what is there").singleElement().asString().contains("never given", "m3");
+        assertThat(violations()).as("what is there").singleElement().asString().contains("never received", "m3");
     }
 
     @Test

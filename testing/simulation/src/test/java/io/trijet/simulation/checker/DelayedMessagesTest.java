@@ -41,7 +41,7 @@ final class DelayedMessagesTest {
         waits();
         ends(200, 5_000);
         ends(300, 5_000);
-        assertThat(violations()).hasSize(2).anyMatch(what -> what.contains("came again"));
+        assertThat(violations()).hasSize(2).anyMatch(what -> what.contains("was delivered again"));
     }
 
     @Test
@@ -56,7 +56,7 @@ final class DelayedMessagesTest {
         rightMillis = 7_001;
         waits();
         ends(200, 5_000);
-        assertThat(violations()).singleElement().asString().contains("2001 ms early", "by the right time");
+        assertThat(violations()).singleElement().asString().contains("2001 ms early", "by the true time");
         rightMillis = 5_000 - 3_600_001;
         assertThat(violations()).singleElement().asString().contains("is dated 3600001 ms late");
     }
@@ -64,7 +64,7 @@ final class DelayedMessagesTest {
     @Test
     void one_that_never_comes_is_noticed() {
         waits();
-        assertThat(violations()).hasSize(2).anyMatch(what -> what.contains("never came"));
+        assertThat(violations()).hasSize(2).anyMatch(what -> what.contains("was never delivered"));
     }
 
     @Test

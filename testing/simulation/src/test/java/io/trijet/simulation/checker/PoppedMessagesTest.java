@@ -111,7 +111,7 @@ final class PoppedMessagesTest {
         popped(0, 1);
         acknowledged(20, "other", SendOutcome.OK);
         acknowledged(20, "g", SendOutcome.FAIL);
-        assertThat(violations()).singleElement().asString().contains("was not given");
+        assertThat(violations()).singleElement().asString().contains("did not receive");
     }
 
     @Test
@@ -133,7 +133,7 @@ final class PoppedMessagesTest {
         copies.add(new QueueId("broker-a", "%RETRY%g", 0), new ClientCall.Message(0, "m", 1, 100));
         var found = new ArrayList<String>();
         new PoppedMessages(history, "g", 3, 100).checkRedriven(copies, "orders", dead, found::add);
-        assertThat(found).singleElement().asString().contains("not given the redriven");
+        assertThat(found).singleElement().asString().contains("did not receive the redriven");
     }
 
     @Test

@@ -163,7 +163,7 @@ final class JudgeTest {
         assertThat(judged().examples().get(ViolationKind.LOST))
                 .singleElement()
                 .asString()
-                .endsWith(", not on n0, n1");
+                .endsWith(", missing on n0, n1");
     }
 
     @Test
