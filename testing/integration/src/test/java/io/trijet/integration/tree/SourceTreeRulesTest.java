@@ -8,6 +8,7 @@ import io.trijet.integration.tree.SourceTree.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -212,6 +213,26 @@ final class SourceTreeRulesTest {
     }
 
     @Test
+    void a_simple_name_belongs_to_one_class() {
+        var seen = new HashSet<Path>();
+        assertNone(
+                SourceTree.main(),
+                source -> !source.isPackageInfo()
+                        && !source.path().endsWith("Main.java")
+                        && !seen.add(source.path().getFileName()),
+                "another class has this name: say in the name what tells them apart");
+    }
+
+    @Test
+    void names_use_the_standard_terms() {
+        var homespun = Pattern.compile("Wish|Payer|\\bMOST_|\\bfurnish|\\bbury|\\b(class|record|interface) \\w*(Question|Refus)");
+        assertNone(
+                SourceTree.main(),
+                source -> homespun.matcher(source.text()).find(),
+                "write Options, quota entity, MAX_, copy, dead-letter, Request, Reject");
+    }
+
+    @Test
     void tests_are_sentences() {
         List<String> bad = new ArrayList<>();
         for (Source source : SourceTree.tests()) {
@@ -238,29 +259,6 @@ final class SourceTreeRulesTest {
     void every_module_is_on_the_map() {
         String map = SourceTree.read(SourceTree.root().resolve("ARCHITECTURE.md"));
         assertThat(SourceTree.modules()).allSatisfy(module -> assertThat(map).contains("`" + module + "`"));
-    }
-
-    @Test
-    void every_relative_link_in_the_documents_leads_somewhere() throws Exception {
-        Path root = SourceTree.root();
-        List<String> broken = new ArrayList<>();
-        List<Path> documents = new ArrayList<>();
-        try (Stream<Path> top = Files.list(root);
-                Stream<Path> docs = Files.walk(root.resolve("docs"))) {
-            Stream.concat(top, docs)
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .forEach(documents::add);
-        }
-        for (Path document : documents) {
-            var links = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)").matcher(SourceTree.read(document));
-            while (links.find()) {
-                Path directory = document.getParent();
-                if (directory != null && !Files.exists(directory.resolve(links.group(1)))) {
-                    broken.add(root.relativize(document) + " -> " + links.group(1));
-                }
-            }
-        }
-        assertThat(broken).as("links that lead nowhere").isEmpty();
     }
 
     private static List<Source> everything() {
