@@ -178,7 +178,7 @@ final class RaftTest {
                         TransferOutcome.Rejected.class,
                         rejected -> assertThat(rejected.why()).isNotEmpty());
         cluster.sendSafely(0, 2);
-        assertThat(cluster.transfer(1, 2)).isEqualTo(new TransferOutcome.Rejected("n1 does not lead but n0 does"));
+        assertThat(cluster.transfer(1, 2)).isEqualTo(new TransferOutcome.Rejected("n1 is not the leader; n0 is"));
     }
 
     @Test

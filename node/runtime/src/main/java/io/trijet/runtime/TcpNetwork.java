@@ -367,7 +367,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     }
 
     private void down(MemberLink link, MemberConnection connection) {
-        if (link.connection != connection) return; // It was replaced, which has been told.
+        if (link.connection != connection) return; // It was replaced, which has been reported.
         link.connection = null;
         connected("member lost", link);
         receivers.report(receiver -> receiver.lost(link.peer));

@@ -115,8 +115,8 @@ final class LeadershipHandover {
         if (membership.numberOf(to) < 0) return to + " is not a member; the members are " + membership.members();
         if (member.detector.yields(to)) return to + " is yielding all leadership: " + member.detector.whyYields(to);
         if (!raft.isLeader())
-            return membership.self() + " does not lead "
-                    + raft.leader().map(leader -> "but " + leader + " does").orElse("and knows of no leader");
+            return membership.self() + " is not the leader"
+                    + raft.leader().map(leader -> "; " + leader + " is").orElse(" and knows of none");
         return transfers
                 .to()
                 .map(other -> "a leadership transfer to " + other + " is in progress: retry when it has finished")

@@ -137,7 +137,7 @@ final class ComparisonTable {
     private static String operator(CrashPass.Result crash) {
         if (crash.automatic()) return "-";
         var after = crash.operatorMillis();
-        return crash.operatorDid() + (after == null ? ", in vain" : ": " + after + " ms");
+        return crash.operatorDid() + (after == null ? ", without success" : ": " + after + " ms");
     }
 
     private static String disk(ModeResult result) {

@@ -37,7 +37,7 @@ final class ComparisonTableTest {
         assertThat(cells("failover", results)).containsExactly("automatic", "manual", "manual");
         assertThat(cells("switch time", results)).containsExactly("312 ms", "not in 10 s", "not in 10 s");
         assertThat(cells("operator action", results))
-                .containsExactly("-", "promoted n1: 85 ms", "started n0 again, in vain");
+                .containsExactly("-", "promoted n1: 85 ms", "started n0 again, without success");
         assertThat(cells("lost", results)).containsExactly("0", "17", "0");
     }
 
