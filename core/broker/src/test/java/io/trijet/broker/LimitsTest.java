@@ -139,7 +139,8 @@ class LimitsTest {
             assertThat(commit(client, queue, 1).code()).isZero();
 
         assertThat(commit(client, 3, 1).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(commit(client, 3, 1).remark()).contains("the maximum of 3 consumer offsets is reached", "max-consumer-offsets");
+        assertThat(commit(client, 3, 1).remark())
+                .contains("the maximum of 3 consumer offsets is reached", "max-consumer-offsets");
         assertThat(commit(client, 2, 7).code()).isZero();
         assertThat(client.ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g", "cleanOffset", "true"))
                         .code())
@@ -238,7 +239,8 @@ class LimitsTest {
     @Test
     void a_node_must_be_one_of_its_cluster_and_single_has_one() {
         assertThatThrownBy(() -> config(ReplicationMode.SYNC, "n7", 2)).hasMessageContaining("n7 is not one of");
-        assertThatThrownBy(() -> config(ReplicationMode.SINGLE, "n0", 2)).hasMessageContaining("SINGLE allows one member");
+        assertThatThrownBy(() -> config(ReplicationMode.SINGLE, "n0", 2))
+                .hasMessageContaining("SINGLE allows one member");
         assertThatThrownBy(() -> config(ReplicationMode.ASYNC, "n0", NodeConfig.MAX_FORMED + 1))
                 .hasMessageContaining("members must be 1 to 9");
         assertThat(config(ReplicationMode.ASYNC, "n1", NodeConfig.MAX_FORMED).numberOf(new NodeId("n8")))

@@ -47,7 +47,8 @@ class ShardsTest {
         assertThat(cluster.node(0).leads(1)).isTrue();
         assertThat(cluster.node(2).leads(2)).isTrue();
         assertThatThrownBy(() -> cluster.node(0).broker().promote("broker-x", false, outcomes::add))
-                .hasMessageContaining("broker name broker-x does not exist on this node, which has [broker-a, broker-b, broker-c]");
+                .hasMessageContaining(
+                        "broker name broker-x does not exist on this node, which has [broker-a, broker-b, broker-c]");
     }
 
     @Test

@@ -155,7 +155,8 @@ final class RulesTest {
         assertThatThrownBy(() -> new PreferredLeader.Limits(0, 0, -1))
                 .hasMessage("pauseNanos must not be negative, was -1");
         assertThatThrownBy(() -> new Range(0, 5)).hasMessage("a timeout must be at least 1 ns, was 0");
-        assertThatThrownBy(() -> new Range(6, 5)).hasMessage("the maximum timeout of 5 ns is below the minimum of 6 ns");
+        assertThatThrownBy(() -> new Range(6, 5))
+                .hasMessage("the maximum timeout of 5 ns is below the minimum of 6 ns");
         assertThatThrownBy(() -> new LogEnd(-1, 0)).hasMessage("invalid log end -1:0");
         assertThatThrownBy(() -> new HardState(-1, OptionalInt.empty()))
                 .hasMessage("term must not be negative, was -1");
@@ -164,12 +165,15 @@ final class RulesTest {
     @Test
     void waits_that_make_no_sense_are_refused() {
         assertThatThrownBy(() -> config(new Range(600, 899), 300, 300, 100, 600, 1))
-                .hasMessage("the maximum election timeout must be at least 1.5 times the minimum of 600 ns, was 899 ns");
+                .hasMessage(
+                        "the maximum election timeout must be at least 1.5 times the minimum of 600 ns, was 899 ns");
         var election = new Range(600, 900);
         assertThatThrownBy(() -> config(election, 601, 300, 100, 600, 1))
-                .hasMessage("the maximum retry backoff must not exceed the minimum election timeout of 600 ns, was 601 ns");
+                .hasMessage(
+                        "the maximum retry backoff must not exceed the minimum election timeout of 600 ns, was 601 ns");
         assertThatThrownBy(() -> config(election, 600, 601, 100, 600, 1))
-                .hasMessage("the maximum first election timeout must not exceed the minimum election timeout of 600 ns, was 601 ns");
+                .hasMessage(
+                        "the maximum first election timeout must not exceed the minimum election timeout of 600 ns, was 601 ns");
         assertThatThrownBy(() -> config(election, 600, 600, 601, 600, 1))
                 .hasMessage("lostLeaderNanos must be between 0 and the minimum election timeout of 600 ns, was 601");
         assertThatThrownBy(() -> config(election, 600, 600, 600, 0, 1))

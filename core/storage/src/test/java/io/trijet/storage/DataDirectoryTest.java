@@ -143,7 +143,8 @@ final class DataDirectoryTest {
     void a_damaged_file_and_another_format_are_told_apart() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         disk.rot(DataDirectory.VERSION, 25, 2);
-        assertThatThrownBy(() -> DataDirectory.identity(disk)).hasMessageContaining("VERSION in the data directory is damaged");
+        assertThatThrownBy(() -> DataDirectory.identity(disk))
+                .hasMessageContaining("VERSION in the data directory is damaged");
         disk.replace(DataDirectory.VERSION, MemorySegment.ofArray("format=2\n".getBytes(StandardCharsets.UTF_8)));
         assertThatThrownBy(() -> DataDirectory.identity(disk))
                 .hasMessageContaining("has format 2, but this version reads format 1");

@@ -354,7 +354,8 @@ class ConfigurationTest {
     @Test
     void a_missing_secret_is_told_with_how_to_make_one() {
         assertThatThrownBy(() -> server("secret-file", "/nowhere/secret"))
-                .hasMessageContaining("secret file /nowhere/secret does not exist: create it once with 'openssl rand -hex 32'");
+                .hasMessageContaining(
+                        "secret file /nowhere/secret does not exist: create it once with 'openssl rand -hex 32'");
     }
 
     @Test

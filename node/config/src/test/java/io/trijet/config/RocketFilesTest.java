@@ -138,7 +138,8 @@ class RocketFilesTest {
         assertThat(converted("fileReservedTime = soon\nbrokerNam = x\nretention = 1h\nfileReservedTime = 2\n"))
                 .contains("# To do: fileReservedTime = soon: expected a duration")
                 .contains("# To do: brokerNam = x: unknown key 'brokerNam', did you mean 'brokerName'?")
-                .contains("retention = 1h\n# To do: fileReservedTime = 2: retention is already set to 1h above: keep only one");
+                .contains(
+                        "retention = 1h\n# To do: fileReservedTime = 2: retention is already set to 1h above: keep only one");
     }
 
     @Test

@@ -88,7 +88,8 @@ class SavedFilesTest {
     void a_path_that_cannot_be_understood_is_refused_with_its_key() throws Exception {
         var disk = Files.createDirectory(directory.resolve("disk #2"));
         assertThatThrownBy(() -> saved("data = " + disk + "/trijet\n"))
-                .hasMessageContaining("node.conf data = '" + disk + "/trijet' (data): the text after '#' may be a comment");
+                .hasMessageContaining(
+                        "node.conf data = '" + disk + "/trijet' (data): the text after '#' may be a comment");
         assertThatThrownBy(() -> saved("storePathRootDir = ${DISK}/x\n"))
                 .hasMessageContaining("storePathRootDir = '${DISK}/x'")
                 .hasMessageContaining("${DISK} is not expanded here");
@@ -97,7 +98,8 @@ class SavedFilesTest {
     @Test
     void a_heading_is_refused_as_what_it_is() {
         assertThatThrownBy(() -> saved("[trijet]\nnode = n1\n"))
-                .hasMessageEndingWith("node.conf: '[trijet]' is a section header, which this format does not support: delete the line");
+                .hasMessageEndingWith(
+                        "node.conf: '[trijet]' is a section header, which this format does not support: delete the line");
     }
 
     /// Earlier versions took every path as it was written, and the data lies there.
@@ -217,8 +219,9 @@ class SavedFilesTest {
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
         var text = "mode = raft\nmembers = n0@10.0.0.1:10912,n1@10.0.0.2:10912\nsecret-file = " + secret + "\n";
         assertThatThrownBy(() -> ServerConfig.of(saved(text), "c1"))
-                .hasMessageContaining("the advertised address 127.0.0.1:10911 (default) is reachable only from this machine,"
-                        + " but member n1 is at 10.0.0.2:10912: set broker-listen");
+                .hasMessageContaining(
+                        "the advertised address 127.0.0.1:10911 (default) is reachable only from this machine,"
+                                + " but member n1 is at 10.0.0.2:10912: set broker-listen");
         var meant = ServerConfig.of(saved(text + "broker-host = 127.0.0.1\n"), "c1");
         assertThat(meant.node().shards()).hasSize(3);
     }

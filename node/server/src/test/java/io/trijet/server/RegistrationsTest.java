@@ -168,7 +168,8 @@ final class RegistrationsTest {
                 .atMost(Duration.ofSeconds(30))
                 .until(
                         this::health,
-                        text -> text.contains("a broker of another cluster, at 127.0.0.1:1, is registered under this name"));
+                        text -> text.contains(
+                                "a broker of another cluster, at 127.0.0.1:1, is registered under this name"));
         assertThat(nameServer.addresses(NAME)).containsExactly(Map.entry(0L, "127.0.0.1:1"));
         assertThat(nameServer.requests()).doesNotContain(RequestCode.REGISTER_BROKER);
         nameServer.remove(NAME);

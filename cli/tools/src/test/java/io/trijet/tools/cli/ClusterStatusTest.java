@@ -148,7 +148,8 @@ final class ClusterStatusTest {
         var leader = account("leader", 1, "\"n0\"", 100, true);
         var follower = account("follower", 1, "\"n0\"", 90, true).replace("sync", "raft");
 
-        assertThat(ClusterStatus.of("", List.of(answer("n0", leader))).toText()).doesNotContain("fail now", "can tolerate");
+        assertThat(ClusterStatus.of("", List.of(answer("n0", leader))).toText())
+                .doesNotContain("fail now", "can tolerate");
         assertThat(ClusterStatus.of("", List.of(answer("n1", follower))).toText())
                 .doesNotContain("fail now", "can tolerate")
                 .contains("not queried: n0;");

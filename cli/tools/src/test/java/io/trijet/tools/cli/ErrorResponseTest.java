@@ -41,7 +41,9 @@ final class ErrorResponseTest {
     @Test
     void a_promotion_says_what_it_cost() {
         var direct = PromoteCommand.Outcome.of("n1", "broker-a", new Promotion(2049, 0, 0));
-        assertThat(direct.toText()).contains("n1 is the leader of broker-a in term 2049").contains("nothing was lost");
+        assertThat(direct.toText())
+                .contains("n1 is the leader of broker-a in term 2049")
+                .contains("nothing was lost");
         var costly = new Promotion(5, 900, 3);
         assertThat(PromoteCommand.Outcome.of("n1", "broker-a", costly).toText()).contains("3 messages, 900 bytes");
         var silent = new Promotion(2049, -1, -1);

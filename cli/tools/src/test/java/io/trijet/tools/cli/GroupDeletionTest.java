@@ -75,9 +75,11 @@ final class GroupDeletionTest {
 
     private Response respond(Frame request) {
         return switch (request.code()) {
-            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> mayList
-                    ? Response.ok(new GroupConfigs(List.of(GroupConfig.named("orders")), new DataVersion(0, 0, 0)).encode())
-                    : Response.reject(ResponseCode.NO_PERMISSION, "no permission");
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+                mayList
+                        ? Response.ok(new GroupConfigs(List.of(GroupConfig.named("orders")), new DataVersion(0, 0, 0))
+                                .encode())
+                        : Response.reject(ResponseCode.NO_PERMISSION, "no permission");
             case RequestCode.GET_CONSUME_STATS -> {
                 var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
                 if ("former".equals(request.fields().get("consumerGroup")))

@@ -145,8 +145,7 @@ final class SqlPullTest {
         assertThat(bodies(askWith("price < 10"))).containsExactly("cheap");
         var rejected = askWith("price <");
         assertThat(rejected.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
-        assertThat(rejected.remark())
-                .isEqualTo("invalid SQL filter at character 8: expected a value, found the end");
+        assertThat(rejected.remark()).isEqualTo("invalid SQL filter at character 8: expected a value, found the end");
     }
 
     private Frame askWith(String expression) {
@@ -168,8 +167,7 @@ final class SqlPullTest {
 
         var rejected = check(sql("price > ", 1));
         assertThat(rejected.code()).isEqualTo(ResponseCode.SUBSCRIPTION_PARSE_FAILED);
-        assertThat(rejected.remark())
-                .isEqualTo("invalid SQL filter at character 9: expected a value, found the end");
+        assertThat(rejected.remark()).isEqualTo("invalid SQL filter at character 9: expected a value, found the end");
         assertThat(check(Subscription.of("T", "XPATH", "/a", 1)).remark())
                 .isEqualTo("the broker filters by TAG and SQL92, not by XPATH");
 

@@ -4,7 +4,8 @@
 ///
 /// Start with `Operation` (the state of one, and its work) and `Operations` (all of them, and their threads).
 /// `ToolRunner` runs commands of the test harness as separate processes, because they start their own clusters;
-/// `ComparisonOptions` is one such command, and `Comparisons` stores its result. `StreamedOperation` streams an operation's
+/// `ComparisonOptions` is one such command, and `Comparisons` stores its result. `StreamedOperation` streams an
+/// operation's
 /// output to
 /// its caller, and cancels it when the caller disconnects.
 @NullMarked

@@ -145,7 +145,8 @@ final class FailoversTest {
         assertThat(history().getFirst()).containsEntry("cause", "leadership transferred by the lab");
         var gaveAway = account("n1", "follower", 3, "2095 follows 3", "2095 handed-over 3 n0 is the preferred leader");
         failovers.observe("broker-a", List.of(account("n0", "leader", 3, "2090 leads 3"), gaveAway));
-        assertThat(history().getFirst()).containsEntry("cause", "n1 transferred leadership: n0 is the preferred leader");
+        assertThat(history().getFirst())
+                .containsEntry("cause", "n1 transferred leadership: n0 is the preferred leader");
         failovers.observe("broker-a", List.of(account("n2", "leader", 4, "3090 leads 4")));
         failovers.handedOver("broker-a", 4);
         assertThat(history())

@@ -40,8 +40,7 @@ final class VerdictRuleTest {
         var besides = new Besides(List.of(), Optional.empty(), Optional.of("modes are compared"), Optional.empty());
         assertThat(verdict(ClusterSnapshot.nothing(0).next(looks.at(1_000)), besides))
                 .isEqualTo(new State.Verdict(
-                        Level.IDLE,
-                        "The nodes are stopped because modes are compared; they restart afterwards."));
+                        Level.IDLE, "The nodes are stopped because modes are compared; they restart afterwards."));
     }
 
     @Test
@@ -52,7 +51,8 @@ final class VerdictRuleTest {
         snapshot = snapshot.next(
                 new Looks(ClusterMode.RAFT).follows("n0", 0).follows("n1", 0).at(9_000));
         assertThat(verdict(snapshot, Optional.empty()))
-                .isEqualTo(new State.Verdict(Level.STARTING, "Starting: 2 of 3 nodes respond and are electing a leader."));
+                .isEqualTo(
+                        new State.Verdict(Level.STARTING, "Starting: 2 of 3 nodes respond and are electing a leader."));
         snapshot = snapshot.next(Looks.healthy().at(10_000));
         assertThat(verdict(snapshot, Optional.empty()).level()).isEqualTo(Level.HEALTHY);
         snapshot = snapshot.next(new Looks(ClusterMode.RAFT).follows("n1", 1).at(20_000));

@@ -168,7 +168,8 @@ class ApiViewsTest {
                 .extracting(TopicRow::topic)
                 .containsExactly("B");
         assertThat(topics(new ListPart("", "", 2, 1))).isEqualTo(new TopicList(2, List.of()));
-        assertThatThrownBy(() -> topics(new ListPart("", "size", 0, 1))).hasMessageContaining("unknown sort field 'size'");
+        assertThatThrownBy(() -> topics(new ListPart("", "size", 0, 1)))
+                .hasMessageContaining("unknown sort field 'size'");
     }
 
     @Test

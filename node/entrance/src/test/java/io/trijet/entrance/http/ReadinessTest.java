@@ -86,7 +86,8 @@ class ReadinessTest {
         var health = Health.of(reasons(), Optional.of(view()), List.of("the certificate expires"));
         assertThat(health.isReady()).isTrue();
         assertThat(health.notes())
-                .containsExactly("sends to broker-a are rejected on this node: the disk is full", "the certificate expires");
+                .containsExactly(
+                        "sends to broker-a are rejected on this node: the disk is full", "the certificate expires");
     }
 
     @Test
@@ -127,7 +128,10 @@ class ReadinessTest {
                 .contains("can reach all others", "overloaded")
                 .doesNotContain("Start");
         otherState = MemberHealth.State.DOWN;
-        assertThat(reasons()).singleElement().asString().contains("Unreachable from this node: n1 for 12 s", "Start them if");
+        assertThat(reasons())
+                .singleElement()
+                .asString()
+                .contains("Unreachable from this node: n1 for 12 s", "Start them if");
     }
 
     @Test

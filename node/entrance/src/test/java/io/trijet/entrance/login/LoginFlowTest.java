@@ -280,10 +280,13 @@ final class LoginFlowTest {
     @Test
     void a_provider_that_does_not_answer_is_asked_again_after_a_while() {
         provider.close();
-        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("cannot get the discovery document");
-        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("did not respond to a recent request");
+        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false))
+                .hasMessageContaining("cannot get the discovery document");
+        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false))
+                .hasMessageContaining("did not respond to a recent request");
         now = now.plusSeconds(6);
-        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false)).hasMessageContaining("cannot get the discovery document");
+        assertThatThrownBy(() -> flow.begin(ORIGIN, "", false))
+                .hasMessageContaining("cannot get the discovery document");
     }
 
     @Test

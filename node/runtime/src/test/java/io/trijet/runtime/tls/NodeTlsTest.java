@@ -52,7 +52,10 @@ final class NodeTlsTest {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> !tls.warnings().isEmpty());
-            assertThat(tls.warnings()).singleElement().asString().contains("previous one stays in use", "does not match");
+            assertThat(tls.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("previous one stays in use", "does not match");
             assertThat(changed).isEmpty();
 
             replace(other.key(), files.key());

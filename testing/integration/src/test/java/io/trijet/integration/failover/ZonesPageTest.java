@@ -143,7 +143,9 @@ final class ZonesPageTest {
 
                 assertThat(type(cluster, blocks.get(3)))
                         .contains(
-                                "n2 would become the leader, and nothing is lost", "broker-a was recovered by n2", "acknowledged 1");
+                                "n2 would become the leader, and nothing is lost",
+                                "broker-a was recovered by n2",
+                                "acknowledged 1");
                 Sends.awaitMore(traffic, cluster.plan().brokerNames());
                 assertThat(cluster.trijet("status")).contains("had a forced recovery");
 

@@ -150,7 +150,9 @@ final class ArchiveTest {
         Awaitility.await("a warning").atMost(TestCluster.PATIENCE).until(() -> {
             send(producer);
             var leader = cluster.leader(cluster.plan().firstBrokerName()).node().name();
-            return cluster.get(leader, "/health/ready").toString().contains("the archive s3://audits/test/ has been failing");
+            return cluster.get(leader, "/health/ready")
+                    .toString()
+                    .contains("the archive s3://audits/test/ has been failing");
         });
     }
 

@@ -194,6 +194,7 @@ final class MinioArchiveTest {
     }
 
     private static void awaitWarning(TestCluster cluster, String cause) {
-        TestCluster.await(cause).untilAsserted(() -> assertThat(health(cluster)).contains("has been failing uploads", cause));
+        TestCluster.await(cause)
+                .untilAsserted(() -> assertThat(health(cluster)).contains("has been failing uploads", cause));
     }
 }

@@ -127,8 +127,12 @@ final class OnCallTest {
                 .containsPattern("JAVA 5\\.\\d\\.\\d");
         assertThat(typeUntil(lines.get(1), "cause: Queue orders/broker-./. is consumed in order"))
                 .containsOnlyOnce("cause:");
-        assertThat(type("trijet group describe screens")).contains("broadcast mode").doesNotContain("cause:", "LAG");
-        assertThat(type("trijet group status screens")).contains("broadcast mode").doesNotContain("orders");
+        assertThat(type("trijet group describe screens"))
+                .contains("broadcast mode")
+                .doesNotContain("cause:", "LAG");
+        assertThat(type("trijet group status screens"))
+                .contains("broadcast mode")
+                .doesNotContain("orders");
         assertThat(type("trijet group describe reports")).doesNotContain("cause:");
         assertThat(run("trijet group reset screens --to-end --yes"))
                 .startsWith(ExitCode.REJECTED + "\n")
@@ -140,8 +144,7 @@ final class OnCallTest {
     }
 
     private static void whereIsIt(List<String> lines) {
-        typeUntil(
-                lines.get(0), "mail +dead-lettered", "shipping +not yet, 0 ahead of it", "reports +delivered");
+        typeUntil(lines.get(0), "mail +dead-lettered", "shipping +not yet, 0 ahead of it", "reports +delivered");
         var id = Pattern.compile("[0-9A-F]{32}")
                 .matcher(type(lines.get(1)))
                 .results()
@@ -169,7 +172,9 @@ final class OnCallTest {
         TestCluster.await("reports catches up").until(() -> night.reported.get() >= count);
         type(lines.get(4));
         type("trijet group reset reports --to-start --yes");
-        typeUntil("trijet group describe reports", "cause: The group is throttled by a quota: group:reports has out = 2/s");
+        typeUntil(
+                "trijet group describe reports",
+                "cause: The group is throttled by a quota: group:reports has out = 2/s");
     }
 
     private static void inBrowser() throws Exception {

@@ -48,7 +48,8 @@ final class ManualTest {
     @Test
     void the_manual_stays_short() throws IOException {
         int words = 0;
-        for (var page : pages("", "docs")) words += SourceTree.read(page).strip().split("\\s+", -1).length;
+        for (var page : pages("", "docs"))
+            words += SourceTree.read(page).strip().split("\\s+", -1).length;
 
         assertThat(words).as("words, counted as wc -w does").isLessThanOrEqualTo(MAX_WORDS);
     }
@@ -71,7 +72,9 @@ final class ManualTest {
     })
     void a_standard_term_is_found_in_the_concepts_and_where_it_is_needed(String term, String page) {
         for (var name : List.of("concepts", page))
-            assertThat(SourceTree.read(root.resolve("docs/" + name + ".md"))).as(name).containsIgnoringCase(term);
+            assertThat(SourceTree.read(root.resolve("docs/" + name + ".md")))
+                    .as(name)
+                    .containsIgnoringCase(term);
     }
 
     private static boolean resolves(Path page, MatchResult link) {

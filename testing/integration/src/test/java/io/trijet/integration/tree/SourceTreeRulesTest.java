@@ -225,7 +225,8 @@ final class SourceTreeRulesTest {
 
     @Test
     void names_use_the_standard_terms() {
-        var homespun = Pattern.compile("Wish|Payer|\\bMOST_|\\bfurnish|\\bbury|\\b(class|record|interface) \\w*(Question|Refus)");
+        var homespun = Pattern.compile(
+                "Wish|Payer|\\bMOST_|\\bfurnish|\\bbury|\\b(class|record|interface) \\w*(Question|Refus)");
         assertNone(
                 SourceTree.main(),
                 source -> homespun.matcher(source.text()).find(),

@@ -96,7 +96,9 @@ final class ChecksTest {
         n1.add(QUEUE, new Message(0, "m1", 99, 0));
         both(1, "ghost");
         assertThat(violations())
-                .anyMatch(each -> each.startsWith("nothing is phantom: message") && each.contains("was never sent") && each.contains("ghost"))
+                .anyMatch(each -> each.startsWith("nothing is phantom: message")
+                        && each.contains("was never sent")
+                        && each.contains("ghost"))
                 .anyMatch(each -> each.contains("was sent with digest"));
     }
 
