@@ -128,7 +128,7 @@ class SavedFilesTest {
     @Test
     void a_key_that_is_set_twice_is_refused_unless_it_is_set_to_the_same() throws Exception {
         assertThatThrownBy(() -> saved("node = n1\ncluster = x\nnode = n2\n"))
-                .hasMessageEndingWith("node.conf: node is set twice, to 'n1' and to 'n2': keep only one");
+                .hasMessageEndingWith("node.conf: node is set twice, to 'n1' and to 'n2': keep one");
         assertThatThrownBy(() -> saved("node = n1\nNODE = n2\n")).hasMessageContaining("node is set twice");
         assertThat(saved("node = n1\nnode = n1\n").get(Keys.NODE)).isEqualTo(new NodeId("n1"));
     }

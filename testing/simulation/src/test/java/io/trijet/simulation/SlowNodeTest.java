@@ -68,7 +68,7 @@ final class SlowNodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"disk", "network", "processor"})
+    @ValueSource(strings = {"disk", "network", "CPU"})
     void a_slow_leader_hands_over_within_seconds_and_says_why(String cause) {
         sendFor(3);
         switch (cause) {

@@ -4,6 +4,7 @@ package io.trijet.lab.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trijet.api.answer.AccessPages;
 import io.trijet.api.answer.ConsolePages;
@@ -19,6 +20,7 @@ import io.trijet.lab.operation.Operation;
 import io.trijet.lab.watch.State;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,8 +124,13 @@ final class WebContractTest {
             else if (accessor.isAnnotationPresent(JsonAnyGetter.class))
                 for (var phase : List.of("detectMillis", "electMillis", "catchUpMillis", "publishRouteMillis"))
                     fields.put(phase, long.class);
-            else fields.put(component.getName(), component.getGenericType());
+            else fields.put(jsonName(component), component.getGenericType());
         }
         return fields;
+    }
+
+    private static String jsonName(RecordComponent component) {
+        var renamed = component.getAccessor().getAnnotation(JsonProperty.class);
+        return renamed == null || renamed.value().isEmpty() ? component.getName() : renamed.value();
     }
 }

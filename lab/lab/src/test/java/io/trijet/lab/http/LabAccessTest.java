@@ -185,7 +185,7 @@ final class LabAccessTest {
         assertThatThrownBy(() -> ListenAddress.of("0.0.0.0", Optional.empty(), false))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("0.0.0.0")
-                .hasMessageContaining("login");
+                .hasMessageContaining("requires authentication");
         assertThat(ListenAddress.of("0.0.0.0", Optional.empty(), true).token()).isEmpty();
         assertThat(ListenAddress.of("127.0.0.1", Optional.empty(), false)).isEqualTo(ListenAddress.LOCAL);
         var file = Files.writeString(directory.resolve("token"), TOKEN + "\n");
