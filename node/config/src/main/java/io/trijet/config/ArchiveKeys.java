@@ -39,7 +39,7 @@ final class ArchiveKeys {
             "archive-addressing",
             "auto",
             "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS),"
-                    + " path (HOST/BUCKET) or auto (path only with archive-endpoint)",
+                    + " path (HOST/BUCKET) or auto (path if archive-endpoint is set, otherwise virtual)",
             text -> Keys.choice(Addressing.class, text));
     static final Key<Optional<Path>> TRUST =
             new Key<>("archive-trust", "", "PEM file with the storage's CAs; default: public CAs", Keys::path).ofPath();

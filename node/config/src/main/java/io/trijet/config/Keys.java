@@ -213,19 +213,22 @@ public final class Keys {
     public static final Key<Duration> REPAIR_AFTER = key(
                     "repair-after",
                     "30m",
-                    "downtime after which a node's replicas are recreated elsewhere; 0s: never",
+                    "downtime after which a node's replicas are recreated elsewhere,"
+                            + " if the replication factor is below the number of nodes; 0s: never",
                     Units::duration)
             .live();
     public static final Key<Duration> BALANCE_AFTER = key(
                     "balance-after",
                     "10m",
-                    "how long disk usage stays uneven before a replica moves; 0s: never",
+                    "how long disk usage stays uneven before a replica moves,"
+                            + " if the replication factor is below the number of nodes; 0s: never",
                     Units::duration)
             .live();
     public static final Key<Duration> ADD_BROKER_NAMES_AFTER = key(
                     "add-broker-names-after",
                     "30s",
-                    "delay until each added node gets a new broker name; 0s: never",
+                    "delay until each added node gets a new broker name,"
+                            + " if the replication factor is below the number of nodes; 0s: never",
                     Units::duration)
             .live();
     public static final Key<Boolean> AUTO_CREATE_TOPICS = key(

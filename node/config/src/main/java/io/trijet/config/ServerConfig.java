@@ -110,7 +110,7 @@ public record ServerConfig(
         if (members.size() > NodeConfig.MAX_FORMED)
             throw new ConfigException("members lists " + members.size()
                     + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_FORMED
-                    + ": list any that many; the others are known once they have joined");
+                    + ": list any " + NodeConfig.MAX_FORMED + " of them; the others are known once they have joined");
         if (members.containsKey(self)) return members;
         if (!members.isEmpty()) {
             var coming = new LinkedHashMap<>(members);

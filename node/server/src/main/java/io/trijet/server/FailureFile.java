@@ -55,7 +55,7 @@ final class FailureFile implements AutoCloseable {
         try {
             put(file.get(), line);
         } catch (IOException e) {
-            LOG.warn("cannot record this failure for the next start: {}", e.toString());
+            LOG.warn("cannot record how this run ended for the next start: {}", e.toString());
         }
     }
 

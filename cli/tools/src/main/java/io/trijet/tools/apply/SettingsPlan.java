@@ -71,7 +71,7 @@ record SettingsPlan(
                 .filter(change -> change.name().contains(" " + RETENTION))
                 .filter(change -> change.settings().stream().noneMatch(detail -> isIncrease(change, detail)))
                 .map(change -> change + ": if the nodes currently retain more, this deletes an unknown number"
-                        + " of messages from all topics that have no longer retention of their own")
+                        + " of messages from all topics, except those whose own retention is longer")
                 .toList();
     }
 

@@ -149,7 +149,8 @@ final class MembershipChange {
             if (isDry) return context.done(new Outcome(false, voters), "voters would be: " + text(voters) + outlook);
             follow(api, voters, coming, going);
             if (!going.isEmpty()) dismiss(api, going);
-            var left = going.isEmpty() ? "" : "\n" + text(going) + " left the cluster: shut it down permanently";
+            var left =
+                    going.isEmpty() ? "" : "\n" + text(going) + " left the cluster and must be shut down permanently";
             return context.done(new Outcome(true, voters), "voters: " + text(voters) + outlook + left);
         }
     }
@@ -230,7 +231,7 @@ final class MembershipChange {
     /// New nodes without a connection, which an operator may have forgotten to start.
     private static String missing(HttpApi api, Collection<String> coming) throws Failure, InterruptedException {
         var silent = silent(api, coming);
-        return silent.isEmpty() ? "" : text(silent) + " is not reachable yet: has it been started? ";
+        return silent.isEmpty() ? "" : text(silent) + " cannot be reached yet: not started? ";
     }
 
     private static Set<String> silent(HttpApi api, Collection<String> nodes) throws Failure, InterruptedException {

@@ -138,7 +138,7 @@ public final class MirrorCommand implements Callable<Integer> {
                     copied,
                     bytes / (double) (1 << 20),
                     unknownQueues == 0
-                            ? String.format(Locale.ROOT, "%,d wait", waiting)
+                            ? String.format(Locale.ROOT, "%,d pending", waiting)
                             : "backlog unknown in " + unknownQueues + " queues",
                     behindSeconds);
             if (gone > 0)

@@ -103,7 +103,7 @@ record Nodes(Connections connections) {
         if (connections.hasGivenAddress())
             return new Failure(
                     ExitCode.UNREACHABLE,
-                    "no node is responding: " + asked,
+                    "no node is responding at " + String.join(", ", urls),
                     "start a cluster (in a checkout: ./trijet up), or specify another with --cluster");
         if (file.isPresent())
             return new Failure(

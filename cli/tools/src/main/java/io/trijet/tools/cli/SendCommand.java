@@ -146,7 +146,7 @@ public final class SendCommand implements Callable<Integer> {
         if (topic.isGiven() == file.isPresent())
             throw new Failure(
                     ExitCode.USAGE,
-                    "exactly one of a topic and --file is required",
+                    "either a topic or --file is required, but not both",
                     "specify either a topic or --file");
         if (file.isPresent()) {
             if (!options.areGiven() && bodyFile.isEmpty() && !isStdin) return;

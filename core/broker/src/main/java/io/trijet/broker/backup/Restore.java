@@ -180,8 +180,7 @@ public final class Restore implements NodeDirectory.Contents {
         void flush() throws IOException {
             long end = log.append(waiting);
             if (end != waitingEnd)
-                throw new IOException(
-                        "records of " + shard.name() + " expected to end at " + waitingEnd + " ended at " + end);
+                throw new IOException("the records of " + shard.name() + " end at " + end + ", expected " + waitingEnd);
             waiting.clear();
             waitingBytes = 0;
             progress.at(end);

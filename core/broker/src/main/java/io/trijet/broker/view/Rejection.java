@@ -36,7 +36,7 @@ public record Rejection(Kind kind, String why) {
         if (timers.index().pendingCount() >= maxDelayed)
             found.add(new Rejection(
                     Kind.SOME_SENDS,
-                    "delayed messages are rejected: max-delayed-messages = " + maxDelayed + " are pending"));
+                    "the limit of pending delayed messages is reached: max-delayed-messages = " + maxDelayed));
         int damaged = log.corruptRanges().size();
         if (damaged > 0)
             found.add(

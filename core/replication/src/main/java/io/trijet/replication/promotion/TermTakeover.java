@@ -269,7 +269,7 @@ public final class TermTakeover implements ReplicaRole {
         }
         boolean isStuck = now - moved.nanos >= parts.config().pace().promotion().toNanos();
         if (isStuck)
-            giveUp("fetching the log tail that only " + receiver.from() + " has made no progress: promote again");
+            giveUp("no progress in fetching the log tail that only " + receiver.from() + " has: promote again");
     }
 
     private void lead(long term, Decision.Go go) throws IOException {

@@ -145,7 +145,7 @@ final class Logins {
     }
 
     private static Problem noProvider() {
-        return new Problem(404, "No log-in", "Login not configured", "log in at " + PAGE);
+        return new Problem(404, "No log-in", "oidc-issuer is not set", "log in at " + PAGE);
     }
 
     private Problem failed(ServerRequest request, LoginException e) {

@@ -139,7 +139,7 @@ public final class ViewMetrics {
             boolean isRejected = shard.rejections().stream().anyMatch(rejection -> rejection.kind() == kind);
             gauge(
                     "trijet_refuses",
-                    "1 while a broker name rejects all sends, some sends or some pulls; see /health/ready.",
+                    "1 while this node rejects all sends, some sends or some pulls of a broker name; see /health/ready.",
                     isRejected ? 1 : 0,
                     Labels.of("group", shard.name(), "what", kind.word()));
         }

@@ -131,7 +131,7 @@ public final class StartWait {
             http.get(node, "/health/ready", ANSWERS_WITHIN);
             return "";
         } catch (IOException e) {
-            return "starts";
+            return "starting";
         } catch (NodeApiClient.Rejected e) {
             var reason = reason(e.detail());
             return (reason.startsWith(REJECTS) ? reason.substring(REJECTS.length()) : reason).split(":", 2)[0];

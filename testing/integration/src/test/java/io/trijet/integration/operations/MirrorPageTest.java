@@ -50,7 +50,7 @@ final class MirrorPageTest {
         assertThat(blocks).hasSize(5);
         try (var second = TestCluster.raft().start()) {
             var before = consumed(type(blocks.get(0), second), "first");
-            assertThat(type(blocks.get(1), second)).contains("10 messages copied", "0 wait");
+            assertThat(type(blocks.get(1), second)).contains("10 messages copied", "0 pending");
             assertThat(consumed(type(blocks.get(2), second), "first"))
                     .hasSize(6)
                     .doesNotContainAnyElementsOf(before);
