@@ -20,6 +20,10 @@ public interface Feature {
     /// The log was cut or restarted and the state was rebuilt: forget everything derived from it.
     default void rebuilt() {}
 
+    /// The node shuts down: respond now to requests that wait for messages. Closing their connection is not enough,
+    /// because a Java client ignores the end of a connection that it has left after `GO_AWAY`.
+    default void draining() {}
+
     /// Once a second, from the start on.
     default void everySecond() {}
 

@@ -131,6 +131,7 @@ final class ShardReplica implements Replication.Listener {
         machine.flushOffsets();
         draining = true;
         requests.leave();
+        parts.features().forEach(Feature::draining);
         long patienceNanos = context.config().limits().get(Limit.SLAVE_TIMEOUT);
         awaitAnswers(context.clock().nanos() + patienceNanos, whenDrained);
     }

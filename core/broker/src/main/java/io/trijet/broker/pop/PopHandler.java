@@ -84,6 +84,11 @@ public final class PopHandler implements Feature {
     }
 
     @Override
+    public void draining() {
+        sendOn();
+    }
+
+    @Override
     public void everySecond() {
         long count = parts.leadership().isHere() ? machine.state().invisibleCount() : 0;
         parts.gauges().set(BrokerMetric.POPPED_INVISIBLE, context.number(), count);

@@ -103,6 +103,7 @@ public final class PullHandler implements Feature {
     private final SequencedMap<QueueKey, Long> woken = new LinkedHashMap<>();
 
     private boolean isLookDue;
+    private boolean isDraining;
     private final Set<Connection> watched = new HashSet<>();
     private Lane.@Nullable Timer alarm;
     private long alarmNanos;
@@ -150,6 +151,12 @@ public final class PullHandler implements Feature {
 
     @Override
     public void rebuilt() {
+        lookAtAllAgain();
+    }
+
+    @Override
+    public void draining() {
+        isDraining = true;
         lookAtAllAgain();
     }
 
@@ -299,7 +306,7 @@ public final class PullHandler implements Feature {
 
     private void park(PendingPull pulling, long deadlineNanos) {
         var connection = pulling.exchange.connection();
-        if (deadlineNanos - clock.nanos() <= 0) {
+        if (isDraining || deadlineNanos - clock.nanos() <= 0) {
             answers.nothing(pulling);
         } else if (waiting.park(new Waiting<>(pulling.queue, connection, deadlineNanos, bytesOf(pulling), pulling))) {
             if (watched.add(connection)) connection.onClosed(lane, () -> forget(connection));
