@@ -148,6 +148,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private void sendHere(MemberLink link, byte[] channel, MemorySegment head, MemorySegment body) {
         var up = link.connection;
         if (up != null && up.send(channel, head, body)) {
+            meter.add(ServerMetric.MEMBER_MESSAGES_SENT, 1);
             meter.add(ServerMetric.MEMBER_BYTES_SENT, head.byteSize() + body.byteSize());
         } else {
             meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);

@@ -42,6 +42,7 @@ public enum ServerMetric implements Metric {
     MEMBER_CONNECTIONS_SILENT(Unit.COUNT, "Silent member connections closed."),
     MEMBER_MESSAGES_DROPPED(Unit.COUNT, "Outgoing peer messages dropped: disconnected or queue full."),
     MEMBER_MESSAGES_UNHEARD(Unit.COUNT, "Peer messages on a channel without a receiver."),
+    MEMBER_MESSAGES_SENT(Unit.COUNT, "Peer messages sent."),
     MEMBER_BYTES_SENT(Unit.BYTES, "Message bytes sent to members."),
     MEMBER_BYTES_RECEIVED(Unit.BYTES, "Message bytes received from members.");
 

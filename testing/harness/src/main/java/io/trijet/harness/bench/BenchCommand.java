@@ -100,6 +100,12 @@ public abstract class BenchCommand implements Callable<Integer> {
             description = "run a consumer on each queue and report the latency from acknowledgement to delivery")
     private boolean delivered;
 
+    @Option(
+            names = "--floor",
+            description = "then send the same load to a program that only receives, writes and fsyncs it three times,"
+                    + " and report the ratios")
+    private boolean isBesideFloor;
+
     @Mixin
     private LabPause lab = new LabPause();
 
@@ -119,6 +125,8 @@ public abstract class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
+        if (isBesideFloor && (own.isAgainstEarlierBuild() || isComparing() || beside.isPresent()))
+            throw new Failure(ExitCode.USAGE, "--floor measures one load", "omit --against, --compare and --beside");
         if (own.isAgainstEarlierBuild()) return own.measureBothBuilds();
         var plan = plan();
         var background = Failure.checked(() -> beside.map(BackgroundLoadOption::parse), BenchOptions.HINT);
@@ -199,8 +207,19 @@ public abstract class BenchCommand implements Callable<Integer> {
 
     private int measureAlone(BenchRun run, LoadPlan plan) throws Failure, InterruptedException {
         var report = run.measure(own.output.typed());
+        if (isBesideFloor) return measureFloor(report, plan);
         own.output.print(report, report::toText);
         return report.outcomes().acknowledged() == plan.messages() ? ExitCode.DONE : ExitCode.NO;
+    }
+
+    private int measureFloor(BenchReport measured, LoadPlan plan) throws Failure, InterruptedException {
+        own.output.report("measuring the floor ...");
+        try (var load = FloorLoad.start(own.below)) {
+            var floor = run(load.target(), load, plan, Optional.empty()).measure(own.output.typed());
+            var report = new FloorReport(measured, floor);
+            own.output.print(report, report::toText);
+            return report.isAllAcknowledged() ? ExitCode.DONE : ExitCode.NO;
+        }
     }
 
     private int measureBeside(BenchRun run, BackgroundLoadOption what, BackgroundLoad background)

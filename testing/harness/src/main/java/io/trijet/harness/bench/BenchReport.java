@@ -6,10 +6,13 @@ import io.trijet.protocol.text.TextTable;
 import io.trijet.tools.wire.AckStatus;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /// The results and settings of one run. Immutable; its JSON is the output of `bench -o json`.
@@ -32,6 +35,7 @@ public record BenchReport(
         Optional<Delivered> delivered,
         List<RateSeries.Point> course,
         Cpu cpu,
+        Map<String, Double> perThousandMessages,
         Machine machine) {
     private static final int STEPS_PER_HALF = 4;
     private static final int QUANTILE_DIGITS = 5;
@@ -39,6 +43,7 @@ public record BenchReport(
     public BenchReport {
         distribution = List.copyOf(distribution);
         course = List.copyOf(course);
+        perThousandMessages = Collections.unmodifiableSortedMap(new TreeMap<>(perThousandMessages));
     }
 
     /// Number of messages by outcome.
@@ -172,7 +177,19 @@ public record BenchReport(
         text += new TextTable("ACKNOWLEDGED", "STORED NOT SAFE", "FAILED", "UNKNOWN")
                 .row(outcomes.acknowledged(), outcomes.storedNotSafe(), outcomes.failed(), outcomes.unknown());
         if (!outcomes.firstError().isEmpty()) text += "first error: " + outcomes.firstError() + "\n";
-        return text + "\n" + latencyTable() + "\n" + cpu.toTable() + "\n" + machine.toText();
+        return text + "\n" + latencyTable() + "\n" + cpu.toTable() + "\n" + workText() + machine.toText();
+    }
+
+    private String workText() {
+        var table = new TextTable("WORK OF ALL BROKERS", "PER 1,000 MESSAGES", "");
+        for (var count : WorkCount.values()) {
+            var amount = perThousandMessages.get(count.key);
+            if (amount == null) continue;
+            var remark =
+                    count == WorkCount.DISK_BYTES ? rounded(amount / 1000 / sizeBytes) + " per byte of payload" : "";
+            table.row(count.title, String.format(Locale.ROOT, "%,.1f", amount), remark);
+        }
+        return table.isEmpty() ? "" : table + "\n";
     }
 
     private TextTable latencyTable() {

@@ -7,6 +7,7 @@ import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.AckStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -19,10 +20,13 @@ record BenchRun(
         Progress progress,
         Optional<DeliveryTimes> deliveries,
         BenchReport.Machine machine) {
+    private record Cost(BenchReport.Cpu cpu, Map<String, Double> work) {}
+
     /// `command` is what was typed, for the report.
     BenchReport measure(String command) throws Failure, InterruptedException {
         if (warmupMessages > 0) run("warm-up", plan.withMessages(warmupMessages), new Tally(deliveries));
         if (deliveries.isPresent()) deliveries.get().takeMicros();
+        var before = WorkCounters.read(target);
         var meter = new CpuMeter(target.brokers());
         long start = System.nanoTime();
         var tally = new Tally(deliveries);
@@ -30,7 +34,9 @@ record BenchRun(
             run("measure", plan, tally);
             double seconds = (System.nanoTime() - start) / 1e9;
             var cpu = meter.used(tally.count(AckStatus.ACKNOWLEDGED));
-            return report(command, tally, seconds, course.points(), cpu);
+            var points = course.points();
+            var work = WorkCounters.read(target).perThousand(before, tally.count(AckStatus.ACKNOWLEDGED));
+            return report(command, tally, seconds, points, new Cost(cpu, work));
         }
     }
 
@@ -64,8 +70,7 @@ record BenchRun(
         }
     }
 
-    private BenchReport report(
-            String command, Tally tally, double seconds, List<RateSeries.Point> course, BenchReport.Cpu cpu)
+    private BenchReport report(String command, Tally tally, double seconds, List<RateSeries.Point> course, Cost cost)
             throws Failure, InterruptedException {
         var delivered = deliveries.isPresent()
                 ? Optional.of(BenchReport.Delivered.of(deliveries.get().takeMicros()))
@@ -90,7 +95,8 @@ record BenchRun(
                 BenchReport.Quantile.all(micros),
                 delivered,
                 course,
-                cpu,
+                cost.cpu,
+                cost.work,
                 machine);
     }
 }

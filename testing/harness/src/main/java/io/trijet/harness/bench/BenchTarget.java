@@ -24,6 +24,7 @@ import java.util.TreeMap;
 /// `nameServers`: in the official client's format. `endpoints`: the same for version 5 clients; empty if there is no
 /// gRPC listener. `brokers`: the ids, by name, of the processes whose CPU time is measured. `description`: text for the
 /// report. `user`: the user that sends the load. `own`: empty unless the harness started a Trijet cluster.
+/// `directory`: where the brokers store their data, if that is known.
 record BenchTarget(
         String nameServers,
         String endpoints,
@@ -31,6 +32,7 @@ record BenchTarget(
         String description,
         LoadUser user,
         Optional<TemporaryCluster> own,
+        Optional<Path> directory,
         Runnable closing)
         implements AutoCloseable {
     /// A cluster of node processes for one benchmark.
@@ -52,6 +54,7 @@ record BenchTarget(
                     description,
                     user,
                     Optional.of(cluster),
+                    Optional.of(cluster.path()),
                     cluster::close);
         } catch (Failure | RuntimeException e) {
             cluster.close();
@@ -69,6 +72,7 @@ record BenchTarget(
                 description,
                 LoadUser.ITSELF,
                 Optional.empty(),
+                Optional.of(cluster.directory()),
                 cluster::close);
     }
 
@@ -82,6 +86,7 @@ record BenchTarget(
                 brokers,
                 "running cluster at " + nameServers,
                 LoadUser.ITSELF,
+                Optional.empty(),
                 Optional.empty(),
                 () -> {});
     }

@@ -33,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 /// Client of the nodes' HTTP API. Blocks the calling thread, at most until the call's deadline. Thread-safe.
 public final class NodeApiClient implements AutoCloseable {
     private static final Duration QUICK = Duration.ofMillis(1_500);
+    private static final Duration METRICS_WITHIN = Duration.ofSeconds(10);
     private static final Duration CHECKSUM_WITHIN = Duration.ofSeconds(60);
 
     private final ApiClient client = new ApiClient(false, Duration.ofMillis(500), ApiAccess.of(OwnCredentials::known));
@@ -169,6 +170,11 @@ public final class NodeApiClient implements AutoCloseable {
         if (answer.isOk()) return answer.json();
         var why = answer.rejection();
         throw new Rejected(answer.status(), why.detail(), why.hint());
+    }
+
+    /// `GET /metrics`, in the text format of Prometheus.
+    public String metrics(NodePlan node) throws IOException, InterruptedException {
+        return client.get(uri(node, "/metrics"), METRICS_WITHIN).served().text();
     }
 
     private static URI uri(NodePlan node, String path) {

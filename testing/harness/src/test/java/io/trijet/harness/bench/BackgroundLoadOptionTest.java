@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.harness.bench.BenchReport.BesideReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,7 @@ final class BackgroundLoadOptionTest {
                 Optional.empty(),
                 List.of(),
                 new BenchReport.Cpu(List.of(process), cpuPerMillion, process),
+                Map.of(),
                 BenchReport.Machine.here());
     }
 }

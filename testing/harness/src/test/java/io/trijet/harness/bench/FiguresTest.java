@@ -8,6 +8,7 @@ import io.trijet.harness.bench.LoadPlan.Quota;
 import io.trijet.harness.bench.Progress.ProgressBar;
 import io.trijet.tools.wire.AckStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -137,6 +138,7 @@ final class FiguresTest {
                                 BenchReport.ProcessCpu.of("n1", 2, 500_000_000L, 100_000)),
                         13.0,
                         BenchReport.ProcessCpu.of("client", 3, 1_000_000_000L, 100_000)),
+                Map.of(),
                 new BenchReport.Machine(2, "25", "Linux 6", 0.1));
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.harness.compare.ModeTrial.Mishaps;
 import io.trijet.harness.evidence.VerificationResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ final class Results {
                 Optional.empty(),
                 COURSE,
                 new BenchReport.Cpu(List.of(cpu), cpuPerMillion, cpu),
+                Map.of(),
                 new Machine(2, "25", "Linux <6>", 0.1));
     }
 

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.harness.cluster.CleanUp;
+import io.trijet.harness.cluster.ClusterDirectory;
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.machine.BackgroundCommand;
+import io.trijet.tools.wire.AckStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// Runs a `FloorServer` as a process, and sends it the bodies of a plan over one connection, from threads that each
+/// wait for their acknowledgement as the official client's do. Thread-safe.
+final class FloorLoad implements Load {
+    private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
+
+    /// A send that is acknowledged once the server has stored `endBytes`.
+    private record Pending(long endBytes, CompletableFuture<Boolean> isStored) {}
+
+    private final Path directory;
+    private final BackgroundCommand server;
+    private final CleanUp removal;
+    private final SocketChannel channel;
+    private final ConcurrentLinkedQueue<Pending> pending = new ConcurrentLinkedQueue<>();
+    private long sentBytes;
+
+    private FloorLoad(Path directory, BackgroundCommand server, CleanUp removal, SocketChannel channel) {
+        this.directory = directory;
+        this.server = server;
+        this.removal = removal;
+        this.channel = channel;
+        Thread.ofPlatform().name("floor-responses").daemon().start(this::receive);
+    }
+
+    static FloorLoad start(Path below) throws ClusterException {
+        var directory = TemporaryCluster.place(below, "trijet-floor-");
+        TemporaryCluster.create(directory);
+        var removal = CleanUp.of("remove-floor", () -> remove(directory));
+        try (var listener = FloorServer.listen()) {
+            var server = BackgroundCommand.start(
+                    directory.resolve("log"), command(listener.socket().getLocalPort(), directory));
+            listener.socket().setSoTimeout((int) STARTS_WITHIN.toMillis());
+            var client = listener.socket().accept();
+            client.setTcpNoDelay(true);
+            return new FloorLoad(directory, server, removal, client.getChannel());
+        } catch (IOException e) {
+            removal.close();
+            throw new ClusterException(
+                    "the floor program did not start: " + e.getMessage(), "it needs 96 MiB in " + below, e);
+        }
+    }
+
+    private static List<String> command(int port, Path directory) {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx32m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FloorServer.class.getName(),
+                Integer.toString(port),
+                directory.toString());
+    }
+
+    /// The server, to be measured. This load ends it.
+    BenchTarget target() {
+        var brokers = Map.of("floor", server.process().pid());
+        return new BenchTarget(
+                "", "", brokers, "floor", LoadUser.ITSELF, Optional.empty(), Optional.of(directory), () -> {});
+    }
+
+    @Override
+    public String client() {
+        return "plain";
+    }
+
+    @Override
+    public void run(LoadPlan plan, Tally tally) throws InterruptedException {
+        var bodies = new byte[plan.batch() * plan.bodyBytes()];
+        ThreadLocalRandom.current().nextBytes(bodies);
+        LoadThreads.sendAll(plan, (_, count, startNanos) -> {
+            boolean isStored =
+                    send(ByteBuffer.wrap(bodies, 0, count * plan.bodyBytes())).join();
+            if (!isStored) tally.error("the floor program has ended");
+            tally.add(isStored ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN, count, System.nanoTime() - startNanos);
+        });
+    }
+
+    private synchronized CompletableFuture<Boolean> send(ByteBuffer bodies) {
+        sentBytes += bodies.remaining();
+        var send = new Pending(sentBytes, new CompletableFuture<>());
+        pending.add(send);
+        try {
+            FloorServer.writeAll(channel, bodies);
+        } catch (IOException _) {
+            send.isStored.complete(false);
+        }
+        return send.isStored;
+    }
+
+    /// After the connection is closed, sends that are not pending yet fail when they write.
+    private void receive() {
+        var count = ByteBuffer.allocate(Long.BYTES);
+        try (channel) {
+            while (true) acknowledge(FloorServer.readCount(channel, count));
+        } catch (IOException _) {
+            pending.forEach(send -> send.isStored.complete(false));
+        }
+    }
+
+    private void acknowledge(long storedBytes) {
+        for (var next = pending.peek(); next != null && next.endBytes <= storedBytes; next = pending.peek())
+            pending.remove().isStored.complete(true);
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.end();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            removal.close();
+        }
+    }
+
+    private static void remove(Path directory) {
+        try {
+            ClusterDirectory.deleteTree(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

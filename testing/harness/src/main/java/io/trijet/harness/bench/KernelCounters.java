@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/// Reads what Linux counts for processes and disks. A result is empty where it cannot be read, as for another user's
+/// process or a file system in memory.
+final class KernelCounters {
+    private static final int SECTOR_BYTES = 512;
+
+    // Fields of a device's `stat`, from 0 (Linux: Documentation/block/stat.rst). Flushes are there since 5.5.
+    private static final int WRITES = 4;
+    private static final int WRITTEN_SECTORS = 6;
+    private static final int FLUSHES = 15;
+
+    private KernelCounters() {}
+
+    /// Write and flush requests that a device has completed, and the bytes written.
+    record DiskWrites(long requests, long bytes) {
+        static DiskWrites parse(String stat) {
+            var fields = stat.strip().split("\\s+", -1);
+            long flushes = fields.length > FLUSHES ? Long.parseLong(fields[FLUSHES]) : 0;
+            return new DiskWrites(
+                    Long.parseLong(fields[WRITES]) + flushes, Long.parseLong(fields[WRITTEN_SECTORS]) * SECTOR_BYTES);
+        }
+    }
+
+    static Optional<DiskWrites> diskOf(Path directory) {
+        try {
+            var device = deviceName((Long) Files.getAttribute(directory, "unix:dev"));
+            return Optional.of(DiskWrites.parse(Files.readString(Path.of("/sys/dev/block", device, "stat"))));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// `MAJOR:MINOR` of a `dev_t`, which has both in two parts each (`man 3 makedev`).
+    static String deviceName(long device) {
+        long major = ((device >>> 8) & 0xfff) | ((device >>> 32) & 0xfffff000L);
+        long minor = (device & 0xff) | ((device >>> 12) & 0xffffff00L);
+        return major + ":" + minor;
+    }
+
+    /// Calls of the `read` and `write` families. Linux does not count other system calls unless it traces them.
+    static OptionalLong readWriteCalls(Collection<Long> pids) {
+        try {
+            long calls = 0;
+            for (long pid : pids) calls += sum(Files.readString(Path.of("/proc/" + pid + "/io")), "syscr", "syscw");
+            return pids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(calls);
+        } catch (IOException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /// Of the threads that are alive.
+    static OptionalLong contextSwitches(Collection<Long> pids) {
+        try {
+            long switches = 0;
+            for (long pid : pids)
+                try (var threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+                    for (var thread : threads.toList()) switches += contextSwitches(thread);
+                }
+            return pids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(switches);
+        } catch (IOException | UncheckedIOException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private static long contextSwitches(Path thread) throws IOException {
+        try {
+            var status = Files.readString(thread.resolve("status"));
+            return sum(status, "voluntary_ctxt_switches", "nonvoluntary_ctxt_switches");
+        } catch (NoSuchFileException _) {
+            return 0;
+        }
+    }
+
+    /// The sum of these lines of the form `name: number`.
+    static long sum(String text, String... names) {
+        var wanted = Set.of(names);
+        return text.lines()
+                .map(line -> line.split(":", 2))
+                .filter(parts -> wanted.contains(parts[0]))
+                .mapToLong(parts -> Long.parseLong(parts[1].strip()))
+                .sum();
+    }
+}

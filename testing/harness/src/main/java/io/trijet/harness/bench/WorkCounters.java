@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.harness.cluster.TemporaryCluster;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The counters of a target's brokers at one moment, summed over all of them. A counter that cannot be read for every
+/// broker is absent, never 0.
+record WorkCounters(Map<WorkCount, Long> totals) {
+    /// The work between `before` and these, for each 1,000 of that many messages, by `WorkCount.key`. A counter that
+    /// went back, because a thread or a process ended, is absent.
+    Map<String, Double> perThousand(WorkCounters before, long messages) {
+        var work = new TreeMap<String, Double>();
+        totals.forEach((count, total) -> {
+            var first = before.totals.get(count);
+            if (first != null && total >= first && messages > 0)
+                work.put(count.key, BenchReport.rounded((total - first) * 1000.0 / messages));
+        });
+        return work;
+    }
+
+    static WorkCounters read(BenchTarget target) throws InterruptedException {
+        var totals = new EnumMap<WorkCount, Long>(WorkCount.class);
+        var pids = target.brokers().values();
+        KernelCounters.readWriteCalls(pids).ifPresent(calls -> totals.put(WorkCount.SYSTEM_CALLS, calls));
+        KernelCounters.contextSwitches(pids).ifPresent(switches -> totals.put(WorkCount.CONTEXT_SWITCHES, switches));
+        target.directory().flatMap(KernelCounters::diskOf).ifPresent(disk -> {
+            totals.put(WorkCount.BLOCK_REQUESTS, disk.requests());
+            totals.put(WorkCount.DISK_BYTES, disk.bytes());
+        });
+        if (target.own().isPresent())
+            totals.putAll(ofMetrics(scrape(target.own().get())));
+        return new WorkCounters(totals);
+    }
+
+    /// The metrics of all nodes, one after the other; empty if one does not respond.
+    private static String scrape(TemporaryCluster cluster) throws InterruptedException {
+        var text = new StringBuilder();
+        try {
+            for (var node : cluster.plan().nodes()) text.append(cluster.http().metrics(node));
+        } catch (IOException _) {
+            return "";
+        }
+        return text.toString();
+    }
+
+    static Map<WorkCount, Long> ofMetrics(String text) {
+        var totals = new EnumMap<WorkCount, Long>(WorkCount.class);
+        for (var line : text.lines().toList())
+            countOf(line).ifPresent(count -> totals.merge(count, value(line), Long::sum));
+        return totals;
+    }
+
+    /// New objects start in Eden. The JVM adds them to this counter at each collection.
+    private static Optional<WorkCount> countOf(String line) {
+        if (line.startsWith("trijet_storage_fsync_seconds_count")) return Optional.of(WorkCount.FSYNCS);
+        if (line.startsWith("trijet_server_member_messages_sent_total")) return Optional.of(WorkCount.MEMBER_MESSAGES);
+        boolean isEden = line.startsWith("jvm_memory_pool_allocated_bytes_total") && line.contains("Eden");
+        return isEden ? Optional.of(WorkCount.ALLOCATED_BYTES) : Optional.empty();
+    }
+
+    private static long value(String line) {
+        return (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
+    }
+}
