@@ -321,6 +321,25 @@ class ConsoleTest {
 
     /// A route is added to `answers.txt` with its answer. What stands there stays as long as programs may read it.
     @Test
+    void a_deleted_group_is_no_consumer_of_a_topic_although_its_offsets_remain() throws Exception {
+        deadLetter("poison");
+        ask(
+                RequestCode.UPDATE_CONSUMER_OFFSET,
+                Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "1"),
+                "");
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> !json("topic?name=T").path("consumers").isEmpty());
+
+        ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g"), "");
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> get("/v1/console/consumer?name=g").statusCode() == 404);
+        assertThat(json("topic?name=T").path("consumers")).isEmpty();
+    }
+
+    @Test
     void answers_have_the_fields_types_and_order_that_programs_rely_on() throws Exception {
         deadLetter("poison");
         ask(

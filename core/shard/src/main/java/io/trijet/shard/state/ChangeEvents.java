@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.activity.NodeEvents;
@@ -22,7 +23,14 @@ public record ChangeEvents(NodeEvents events) {
         if (request.remote().port() == 0) return;
         var user = request.user();
         var who = (user == null ? "a client" : user) + " at " + request.remote().host();
-        for (var change : changes) note(change, who);
+        // A deletion on some broker names is stored as a change of the others.
+        switch (request.content()) {
+            case CatalogRequest.DeleteGroup deletion ->
+                note(new StateChange.GroupDeleted(deletion.group(), deletion.cleanOffsets()), who);
+            case CatalogRequest.DeleteTopic deletion ->
+                note(new StateChange.TopicsDeleted(List.of(deletion.topic())), who);
+            case Object _ -> changes.forEach(change -> note(change, who));
+        }
     }
 
     private void note(StateChange change, String who) {

@@ -211,7 +211,7 @@ final class ConsumerGroups {
                     queues.map(all -> all.stream().mapToLong(ConsumedQueue::lag).sum()),
                     oldestMillis,
                     connected.size(),
-                    TopicPages.messages(view, Names.deadLetterTopic(group)),
+                    deadLetters(),
                     facts.isPaused(),
                     broadcasts(),
                     clients.isPresent() && !group.startsWith(Names.MIRROR_GROUP_PREFIX)
@@ -224,6 +224,17 @@ final class ConsumerGroups {
                     facts.rates().map(LagCauses.Rates::sent),
                     facts.rates().map(LagCauses.Rates::delivered),
                     AccessLists.limits(catalog.settings().of(new SettingScope(SettingScope.Kind.GROUP, group))));
+        }
+
+        /// On all broker names that respond, also on those of which this node has no replica.
+        private long deadLetters() {
+            var topic = Names.deadLetterTopic(group);
+            if (view.shards().getFirst().state().catalog().topic(topic) == null) return 0;
+            return view.shards().stream()
+                    .flatMap(shard -> cluster.queues(shard, topic).stream())
+                    .flatMap(queues -> queues.values().stream())
+                    .mapToLong(range -> range.maxOffset() - range.minOffset())
+                    .sum();
         }
 
         private List<NodeActivity.Throttled> throttled(List<Reply<NodeActivity>> nodes) {

@@ -34,7 +34,6 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
                                 Collectors.mapping(ConsolePages.Copy::node, Collectors.toList())));
         var deliveries = TopicPages.consumers(view, message.topic()).stream()
                 .map(ConsolePages.TopicConsumer::consumer)
-                .filter(group -> node.known().catalog().group(group) != null)
                 .map(group -> delivery(group, message))
                 .toList();
         return new MessageDelivery.Trace(

@@ -9,6 +9,7 @@ import io.trijet.api.answer.ConsolePages.TopicQueue;
 import io.trijet.api.answer.NodeRows.TopicRow;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicProducers;
 import io.trijet.protocol.name.Names;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /// The console's views of topics: a searchable list, and one topic with its queues and consumer groups. Pure.
 final class TopicPages {
@@ -152,6 +154,11 @@ final class TopicPages {
             shard.forEachLag(lag -> {
                 if (lag.queue().topic().equals(topic)) lags.merge(lag.group(), lag.messages(), Long::sum);
             });
+        // A deleted group may have left its offsets.
+        lags.keySet()
+                .retainAll(view.subscriptionGroups().stream()
+                        .map(GroupConfig::name)
+                        .collect(Collectors.toSet()));
         return lags.entrySet().stream()
                 .map(lag -> new TopicConsumer(lag.getKey(), lag.getValue()))
                 .toList();

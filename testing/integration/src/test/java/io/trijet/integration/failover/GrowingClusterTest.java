@@ -90,11 +90,34 @@ final class GrowingClusterTest {
                             .extracting(JsonNode::asString)
                             .contains("broker-a", "broker-b", "broker-c"));
         }
+        describeAndDeleteGroup(cluster, without.getFirst());
         Sends.awaitMore(traffic);
         requireNoFailure(traffic);
         assertThat(cluster.trijet("node", "copies", "all"))
                 .startsWith("0 ")
                 .contains("replicated on all nodes", "broker name broker-c: n0, n1, n2, n3, n4");
+    }
+
+    /// `node` lacks a replica of one broker name.
+    private void describeAndDeleteGroup(TestCluster cluster, String node) throws Exception {
+        assertThat(cluster.trijet("group", "create", "failing")).startsWith("0 ");
+        cluster.createTopic("%DLQ%failing", 1);
+        assertThat(cluster.trijet("send", "%DLQ%failing", "--body", "x", "--count", "9"))
+                .startsWith("0 ");
+        TestCluster.await("the dead letters of all broker names at " + node)
+                .untilAsserted(() -> assertThat(cluster.get(node, "/v1/console/consumer?name=failing")
+                                .path("deadLetters")
+                                .asInt())
+                        .isEqualTo(9));
+
+        assertThat(cluster.trijet("group", "delete", "failing")).startsWith("0 ");
+        TestCluster.await("a deletion in the history, and no creation after it")
+                .untilAsserted(() -> assertThat(cluster.get(node, "/v1/console/history")
+                                .path("events")
+                                .findValues("text"))
+                        .extracting(JsonNode::asString)
+                        .contains("group failing deleted")
+                        .containsOnlyOnce("group failing created or changed"));
     }
 
     /// As with `kubectl scale`: nobody types a command until one is to go.
