@@ -120,7 +120,10 @@ public final class GroupCommand {
             return mayLack ? ExitCode.DONE : ExitCode.NO;
         }
         cluster.deleteGroup(group, withOffsets);
-        return context.done(new Deletion(group, true), "group " + group + " deleted");
+        return context.done(
+                new Deletion(group, true),
+                "group " + group
+                        + (withOffsets ? " deleted" : " deleted; its offsets remain, until you add --with-offsets"));
     }
 
     /// The result of `delete`.

@@ -52,7 +52,9 @@ record GroupReport(ConsumerPage page, long nowMillis) {
         group.waitingSinceMillis().ifPresent(since -> parts.add("the oldest message has waited " + age(since)));
         parts.add(group.clients() + (group.clients() == 1 ? " client" : " clients"));
         if (group.deadLetters() > 0)
-            parts.add(group.deadLetters() + (group.deadLetters() == 1 ? " dead letter" : " dead letters"));
+            parts.add((group.lag().isEmpty() && !group.broadcasts() ? "at least " : "")
+                    + group.deadLetters()
+                    + (group.deadLetters() == 1 ? " dead letter" : " dead letters"));
         page.quotas().forEach((kind, limit) -> parts.add("quota " + kind + " = " + limit));
         var rates = page.deliveredPerSecond()
                 .flatMap(delivered -> page.sentPerSecond()

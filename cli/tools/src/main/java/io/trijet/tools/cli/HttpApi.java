@@ -123,7 +123,8 @@ public final class HttpApi implements AutoCloseable {
 
     static Failure rejection(int status, byte[] body) {
         var why = ApiAnswer.rejection(status, body);
-        return new Failure(codeFor(status), why.detail(), why.hint());
+        boolean isUnknownName = List.of("No such group", "No such topic").contains(why.title());
+        return new Failure(isUnknownName ? ExitCode.NO : codeFor(status), why.detail(), why.hint());
     }
 
     private static int codeFor(int status) {

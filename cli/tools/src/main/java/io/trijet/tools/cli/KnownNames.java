@@ -3,6 +3,7 @@ package io.trijet.tools.cli;
 
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.ResourcePattern;
+import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.ErrorResponse;
@@ -34,10 +35,12 @@ final class KnownNames {
         }
     }
 
-    /// Offsets outlive a group that was deleted without them.
+    /// Offsets outlive a group that was deleted without them. Its retry topic is listed even if it has no offset there.
     static boolean lacksOffsets(ClusterAdmin cluster, String group) {
         try {
-            return cluster.consumeStats(group).isEmpty();
+            return cluster.consumeStats(group).entrySet().stream()
+                    .allMatch(queue -> Names.isRetryTopic(queue.getKey().topic())
+                            && queue.getValue().consumerOffset() <= 0);
         } catch (Failure _) {
             return false;
         }

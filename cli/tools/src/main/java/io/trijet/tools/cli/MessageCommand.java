@@ -102,14 +102,27 @@ public final class MessageCommand {
         var wanted = wanted(context, group, id);
         if (wanted.isEmpty()) KnownNames.explainGroup(context, group);
         // The oldest first: an ordered group receives them in this order.
-        for (var letter : wanted.reversed()) {
+        for (int done = 0; done < wanted.size(); done++) {
+            var letter = wanted.reversed().get(done);
             var body = Map.of(CONSUMER, group, "id", letter.message().id(), "sentAgain", sentAgain(letter));
             try (var console = ConsoleClient.of(context)) {
                 console.post("send-again", body);
+            } catch (Failure e) {
+                throw interrupted(e, letter.message().id(), done, wanted.size());
             }
         }
         context.done(Map.of("sentAgain", wanted.size()), wanted.size() + " dead letters of " + group + " redriven");
         return wanted.isEmpty() ? ExitCode.NO : ExitCode.DONE;
+    }
+
+    /// Says how far a redrive came. The later ones are not tried, because they would overtake this one.
+    static Failure interrupted(Failure cause, String id, int doneCount, int count) {
+        return new Failure(
+                cause.code(),
+                doneCount + " of " + count + " dead letters redriven, " + (count - doneCount - 1) + " not tried; " + id
+                        + ": " + cause.getMessage(),
+                "trijet message dead GROUP shows which were redriven; without --id, this command continues with the rest",
+                cause);
     }
 
     private static List<ListedMessage> wanted(NodesContext context, String group, Optional<String> id)

@@ -47,7 +47,9 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                         ? "on its disk, kept longer than the log"
                         : "no longer in its log";
             if (position < own.persistedEnd()) return "on its disk";
-            return position < own.end() ? "not yet on its disk" : "not there yet";
+            if (position < own.end()) return "not yet on its disk";
+            // Without a leader it is not known whether this node is meant to have a replica.
+            return leader.isEmpty() ? "not on this node" : "not there yet";
         }
 
         private static String heard(Optional<ReplicaReport> reported, long position) {

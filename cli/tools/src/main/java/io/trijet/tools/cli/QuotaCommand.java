@@ -146,6 +146,9 @@ public final class QuotaCommand {
         var scope = who.scope();
         var settings = values.settings();
         context.settings().change(scope, new SettingsChange(settings, List.of()));
+        // A quota may be set in advance, but a mistyped name would throttle nobody.
+        if (scope.kind() == Kind.GROUP && !scope.name().equals("*")) KnownNames.explainGroup(context, scope.name());
+        if (scope.kind() == Kind.TOPIC && !scope.name().equals("*")) KnownNames.explainTopic(context, scope.name());
         var shown = new ArrayList<String>();
         settings.forEach((key, value) -> shown.add(key + " = " + value));
         return context.done(new Row(scope.toString(), settings), scope + ": " + String.join(", ", shown));

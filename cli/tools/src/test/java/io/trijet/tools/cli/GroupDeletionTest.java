@@ -82,6 +82,7 @@ final class GroupDeletionTest {
                         : Response.reject(ResponseCode.NO_PERMISSION, "no permission");
             case RequestCode.GET_CONSUME_STATS -> {
                 var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
+                queues.put(new MessageQueue("%RETRY%g", "broker-a", 0), new ConsumeStats.Progress(0, 0, 0, 0));
                 if ("former".equals(request.fields().get("consumerGroup")))
                     queues.put(new MessageQueue("t", "broker-a", 0), new ConsumeStats.Progress(5, 3, 3, 0));
                 yield Response.ok(new ConsumeStats(queues, 0).encode());

@@ -71,6 +71,13 @@ final class MessageTraceTest {
     }
 
     @Test
+    void without_a_leader_no_node_is_said_to_wait_for_the_message() {
+        var own = account("none", 0, 0, 0, 0).shard("broker-c");
+
+        assertThat(Copy.of("n3", own, Optional.empty(), MESSAGE).state()).isEqualTo("not on this node");
+    }
+
+    @Test
     void not_every_node_keeps_each_broker_name() {
         var own = account("learner", 0, 0, 0, 0);
         assertThat(copy("n5", Optional.of(own), own).state()).isEqualTo("kept on other nodes");

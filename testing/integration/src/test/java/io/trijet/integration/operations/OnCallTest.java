@@ -139,8 +139,9 @@ final class OnCallTest {
                 .contains("broadcast mode");
         for (var verb : List.of("status", "describe", "pause"))
             assertThat(run("trijet group " + verb + " nosuch"))
-                    .doesNotStartWith("0")
+                    .startsWith(ExitCode.NO + "\n")
                     .containsAnyOf("unknown consumer group nosuch", "consumer group 'nosuch' does not exist");
+        assertThat(run("trijet quota set --group nosuch --out 1/s")).contains("consumer group nosuch does not exist");
     }
 
     private static void whereIsIt(List<String> lines) {
