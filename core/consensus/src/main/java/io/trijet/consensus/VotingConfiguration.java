@@ -29,7 +29,7 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
             throw new IllegalArgumentException("member numbers must be below " + MAX_NUMBERS + ", were " + set);
     }
 
-    /// Members 0 to `count` - 1, as a group is formed.
+    /// Members 0 to `count` - 1, as a shard is formed.
     public static VotingConfiguration ofFirst(int count) {
         return of(MemberSet.first(count), 0);
     }

@@ -268,7 +268,7 @@ public final class Lab implements AutoCloseable {
         return cluster.observer().awaitLeader(patience);
     }
 
-    /// Who leads each group, as the nodes say now; a group that nobody leads is missing.
+    /// Who leads each shard, as the nodes say now; a shard that nobody leads is missing.
     public Map<String, String> leaders() throws InterruptedException {
         var view = cluster.observer().requireStarted();
         var leaders = new TreeMap<String, String>();

@@ -213,7 +213,7 @@ public final class Main {
             }
         }
 
-        /// Takes as long as it takes: only a node that ends, or Ctrl-C, ends it. Returns who leads each group that is
+        /// Takes as long as it takes: only a node that ends, or Ctrl-C, ends it. Returns who leads each shard that is
         /// led.
         private static Map<String, String> start(Lab lab, ClusterPlan plan)
                 throws ClusterException, InterruptedException {

@@ -62,7 +62,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
         return text + "\nCtrl-C stops everything.\n";
     }
 
-    /// Where there are several groups, nodes lead some and follow in others. While one has no leader yet, who leads
+    /// Where there are several shards, nodes lead some and follow in others. While one has no leader yet, who leads
     /// nothing may still come to it.
     private static String role(NodePlan node, int shardCount, Map<String, String> leaders) {
         var led = leaders.keySet().stream()

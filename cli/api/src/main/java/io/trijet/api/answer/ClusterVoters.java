@@ -40,7 +40,7 @@ public record ClusterVoters(
         }
     }
 
-    /// True once the wanted nodes vote in every group, and nobody else.
+    /// True once the wanted nodes vote in every shard, and nobody else.
     public boolean areAllSettled() {
         return shards.stream().allMatch(Shard::hasWantedVoters);
     }

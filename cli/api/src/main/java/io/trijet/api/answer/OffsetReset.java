@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The target offsets of a consumer group reset, by queue: the response of `POST /v1/console/reset-preview`.
 public record OffsetReset(String consumer, List<QueueReset> queues) {
-    /// `brokerName` is the broker name. The group's lag there falls by `skipped`, or grows by `repeated`.
+    /// The group's lag in this queue falls by `skipped`, or grows by `repeated`.
     public record QueueReset(
             String topic,
             @JsonProperty("group") String brokerName,

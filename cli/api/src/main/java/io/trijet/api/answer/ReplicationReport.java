@@ -34,7 +34,7 @@ public record ReplicationReport(
     /// `relaxed`.
     public record ZoneReport(Map<String, String> ofNodes, int ackZones, boolean relaxed) {}
 
-    /// One group, as the node knows it. Ends are positions of its log.
+    /// One shard, as the node knows it. Ends are positions of its log.
     public record ShardReport(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -61,7 +61,7 @@ public record ReplicationReport(
         }
     }
 
-    /// A replica of a group. How far it is, only itself and the leader know.
+    /// A replica of a shard. How far it is, only itself and the leader know.
     public record ReplicaReport(
             String node,
             String role,

@@ -39,7 +39,7 @@ record ClusterStatus(
     /// One node. `process` is what the lab says of its process, or whether it answered; `http` is a URL.
     record Node(String node, String process, String http) {}
 
-    /// One group, in the words of the account to believe: the leader's, else that of the furthest log.
+    /// One shard, in the words of the account to believe: the leader's, else that of the furthest log.
     record Shard(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -211,7 +211,7 @@ record ClusterStatus(
                 replicas);
     }
 
-    /// `own` is what the replica's node says of the group itself.
+    /// `own` is what the replica's node says of the shard itself.
     private static Replica replica(ReplicaReport row, Optional<ShardReport> own) {
         return new Replica(
                 row.node(),
@@ -227,7 +227,7 @@ record ClusterStatus(
                 row.reason());
     }
 
-    /// The group that was named, or the only one.
+    /// The shard that was named, or the only one.
     Shard requireShard(Optional<String> wanted) throws Failure {
         if (wanted.isEmpty() && shards.size() == 1) return shards.getFirst();
         for (var shard : shards) if (wanted.isPresent() && shard.brokerName().equals(wanted.get())) return shard;
@@ -239,7 +239,7 @@ record ClusterStatus(
                 "specify one with --broker-name");
     }
 
-    /// For people: who has which part in each group; then a sentence for each group and its replicas; then the
+    /// For people: who has which part in each shard; then a sentence for each shard and its replicas; then the
     /// nodes' processes.
     String toText() {
         var text = new StringBuilder();

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> endangered) {
     private static final FailureTolerance NONE = new FailureTolerance(0, List.of(), List.of());
 
-    /// `isKnown`: the leader of every group has answered.
+    /// `isKnown`: the leader of every shard has answered.
     static FailureTolerance of(List<Shard> shards, boolean isKnown) {
         if (!isKnown) return NONE;
         int min = Integer.MAX_VALUE;

@@ -196,7 +196,7 @@ final class MembershipChange {
                         ExitCode.USAGE, "node '" + one + "' does not exist", "there are " + text(known.members()));
     }
 
-    /// Each group changes by itself: who stops looking stops nothing.
+    /// Each shard changes by itself: who stops looking stops nothing.
     private void follow(HttpApi api, List<String> voters, Collection<String> coming, Collection<String> going)
             throws Failure, InterruptedException {
         var reported = "";

@@ -22,7 +22,7 @@ record ZoneTolerance(
         Map<String, List<String>> mustNotFail,
         Map<String, List<String>> stopsSends,
         List<String> inOneZone) {
-    /// `isKnown`: the leader of every group has answered. `accounts` are by node.
+    /// `isKnown`: the leader of every shard has answered. `accounts` are by node.
     static ZoneTolerance of(List<Shard> shards, Map<String, ZoneReport> accounts, boolean isKnown) {
         var ofNodes = new TreeMap<String, String>();
         accounts.values().forEach(account -> ofNodes.putAll(account.ofNodes()));

@@ -37,7 +37,7 @@ public record ChallengeEndpoints(
     private static final int BENCHMARK_MAXIMUM_MESSAGES = 10_000_000;
     private static final int BENCHMARK_MESSAGES = 1_000_000;
 
-    /// Where there is something to promote there is one group.
+    /// Where there is something to promote there is one shard.
     private static final String FIRST_BROKER_NAME = ClusterShape.of(ClusterMode.SYNC, ClusterPlan.Flush.SYNC)
             .brokerNames()
             .getFirst();

@@ -96,7 +96,7 @@ public record ControlEndpoints(
         return Map.of("healed", count);
     }
 
-    // ---- Nodes and groups
+    // ---- Nodes and shards
 
     private void onNode(LabRoutes routes, String verb, NodeAction action) {
         post(routes, "/v1/nodes/{node}/" + verb, request -> {

@@ -41,12 +41,12 @@ public record LiveApi(
     /// Null if nothing was compared yet.
     record Compared(Comparisons.@Nullable Kept last) {}
 
-    /// A node's part in a group.
+    /// A node's part in a shard.
     record Part(
             @JsonUnwrapped State.Replica replica,
             @JsonProperty("group") String brokerName) {}
 
-    /// One node: its process, its part in each group, the last lines of its log.
+    /// One node: its process, its part in each shard, the last lines of its log.
     record NodePage(
             @JsonUnwrapped LabNode process,
             @JsonProperty("groups") List<Part> shards,

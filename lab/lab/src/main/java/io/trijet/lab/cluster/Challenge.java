@@ -254,7 +254,7 @@ public final class Challenge {
         return new LabPromotion(node, brokerName, Optional.of(answer));
     }
 
-    /// Hands a group's lead to another node, as only mode raft can. A no-op if it leads already.
+    /// Hands a shard's lead to another node, as only mode raft can. A no-op if it leads already.
     public Transferred transfer(String to, Optional<String> brokerName) throws InterruptedException {
         var view = observer.requireStarted();
         var target = supervisor.node(to);

@@ -49,7 +49,7 @@ public final class ClusterObserver {
         return http;
     }
 
-    /// Who led the first group last, as far as anybody looked.
+    /// Who led the first shard last, as far as anybody looked.
     Optional<String> lastLeader() {
         return lastLeader;
     }
@@ -104,7 +104,7 @@ public final class ClusterObserver {
         return view;
     }
 
-    /// Who leads the first group.
+    /// Who leads the first shard.
     static Optional<NodePlan> leader(ClusterView view) {
         return view.leader(view.plan().firstBrokerName()).map(NodeView::plan);
     }

@@ -18,9 +18,9 @@ import org.HdrHistogram.Recorder;
 
 /// Statistics of the lab's own sends, as its producers measured them. Thread-safe.
 public final class SendMeter {
-    /// An acknowledgement that comes this long after the one before it, of the same group, ends a pause.
+    /// An acknowledgement that comes this long after the one before it, of the same shard, ends a pause.
     static final long PAUSE_MILLIS = 20;
-    /// Of each group as many ends of pauses are remembered.
+    /// Of each shard as many ends of pauses are remembered.
     static final int PAUSES_KEPT = 64;
 
     private static final int SIGNIFICANT_DIGITS = 2;
@@ -139,7 +139,7 @@ public final class SendMeter {
         return unknown.get();
     }
 
-    /// How long somebody who sent waited for the group's first acknowledgement, from that moment on: time in
+    /// How long somebody who sent waited for the shard's first acknowledgement, from that moment on: time in
     /// which nobody sent does not count. Empty if none came after a pause, or it is forgotten.
     public OptionalLong firstAcknowledgedAfter(String brokerName, long fromMillis) {
         synchronized (rhythms) {

@@ -61,7 +61,7 @@ public record ClusterEvent(
             return new Draft(atMillis, kind, new Part("", node, 0), 0, "", text);
         }
 
-        /// Of one node in one group.
+        /// Of one node in one shard.
         public static Draft inShard(long atMillis, Kind kind, Part where, String text) {
             return new Draft(atMillis, kind, where, 0, "", text);
         }
@@ -99,6 +99,6 @@ public record ClusterEvent(
         }
     }
 
-    /// A node's part in a group; empty and 0 for what is not known or not meant.
+    /// A node's part in a shard; empty and 0 for what is not known or not meant.
     public record Part(@JsonProperty("group") String brokerName, String node, long term) {}
 }

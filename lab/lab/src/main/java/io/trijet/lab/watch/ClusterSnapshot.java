@@ -66,7 +66,7 @@ public record ClusterSnapshot(
             return account.flatMap(ReplicationReport::shutBecause).filter(why -> !why.isEmpty());
         }
 
-        /// What it said of the group last.
+        /// What it said of the shard last.
         Optional<ShardReport> shard(String brokerName) {
             return account.flatMap(reported -> reported.shard(brokerName));
         }
@@ -117,7 +117,7 @@ public record ClusterSnapshot(
         return answers(node) && node.isDrained();
     }
 
-    /// All groups, sorted; also while no node can be asked.
+    /// All shards, sorted; also while no node can be asked.
     public List<String> brokerNames() {
         var planned = plan.map(ClusterPlan::brokerNames).orElse(List.of()).stream();
         return Stream.concat(planned, terms.keySet().stream())

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// An immutable view of what all nodes reported about their shards at one moment.
 public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes) {
-    /// One node: its process in the lab's words and, if it answered, its own account of its groups.
+    /// One node: its process in the lab's words and, if it answered, its own account of its shards.
     public record NodeView(NodePlan plan, String process, Optional<Long> pid, Optional<ReplicationReport> account) {
         public String name() {
             return plan.name();
@@ -37,7 +37,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
         return plan.mode();
     }
 
-    /// All groups, sorted; also while no node can be asked.
+    /// All shards, sorted; also while no node can be asked.
     public List<String> brokerNames() {
         var reported = reported().values().stream()
                 .flatMap(account -> account.shards().stream())
@@ -48,13 +48,13 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// The group of that name, which must be one.
+    /// The shard of that name, which must be one.
     public String requireShard(String name) {
         if (brokerNames().contains(name)) return name;
         throw LabProblem.missing("group", name, brokerNames());
     }
 
-    /// The node that leads the group: of those that say so of themselves, the one with the highest term.
+    /// The node that leads the shard: of those that say so of themselves, the one with the highest term.
     public Optional<NodeView> leader(String brokerName) {
         return nodes.stream()
                 .filter(node ->
@@ -96,17 +96,17 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                                 .isPresent());
     }
 
-    /// True if every group is settled.
+    /// True if every shard is settled.
     public boolean isSettled() {
         return brokerNames().stream().allMatch(this::isSettled);
     }
 
-    /// Every group has a leader.
+    /// Every shard has a leader.
     private boolean isLed() {
         return brokerNames().stream().allMatch(brokerName -> leader(brokerName).isPresent());
     }
 
-    /// Every group's leader has opened its term: what it had is safe, and it acknowledges.
+    /// Every shard's leader has opened its term: what it had is safe, and it acknowledges.
     public boolean isOpen() {
         return brokerNames().stream()
                 .allMatch(brokerName -> leader(brokerName)
@@ -117,7 +117,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                         .isPresent());
     }
 
-    /// Nobody leads some group yet and will soon, without anybody's doing: the nodes that run elect, or the one
+    /// Nobody leads some shard yet and will soon, without anybody's doing: the nodes that run elect, or the one
     /// that led last, at first the first node, has just been started.
     public boolean isStarting(Optional<String> lastLeader) {
         if (mode().electsLeaders()) return hasMajority() && !(isLed() && isOpen());
@@ -130,7 +130,7 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
         return running() > plan.nodes().size() / 2;
     }
 
-    /// What the nodes that answer say of the group.
+    /// What the nodes that answer say of the shard.
     public List<SwitchTimes.Account> accounts(String brokerName) {
         return nodes.stream()
                 .flatMap(node ->

@@ -83,7 +83,7 @@ public final class Failovers {
         for (var entry : entries) entry.isHandover |= entry.brokerName.equals(brokerName) && entry.after.term() == term;
     }
 
-    /// What the nodes that answer say of a group now.
+    /// What the nodes that answer say of a shard now.
     public synchronized void observe(String brokerName, List<SwitchTimes.Account> accounts) {
         Optional<Led> leader = Optional.empty();
         for (var account : accounts) {
@@ -162,7 +162,7 @@ public final class Failovers {
         }
     }
 
-    /// The last that somebody would ask about: when a node gets its group back, what the switch before it cost
+    /// The last that somebody would ask about: when a node gets its shard back, what the switch before it cost
     /// stays.
     public synchronized Optional<Failover> latest() {
         return entries.reversed().stream()

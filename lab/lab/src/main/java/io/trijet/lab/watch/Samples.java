@@ -29,7 +29,7 @@ public final class Samples {
         return Optional.ofNullable(samples.peekLast());
     }
 
-    /// How far everyone is, from what is known of the groups now.
+    /// How far everyone is, from what is known of the shards now.
     public static Map<String, Sample.ShardSample> shards(List<State.Shard> shards) {
         var all = new LinkedHashMap<String, Sample.ShardSample>();
         for (var shard : shards) {

@@ -132,7 +132,7 @@ public final class VerdictRule {
         return troubles;
     }
 
-    /// Of the group that has the fewest.
+    /// Of the shard that has the fewest.
     private static String inSync(ClusterSnapshot snapshot, List<Shard> shards) {
         long fewest = shards.stream().mapToLong(Shard::inSync).min().orElse(0);
         return fewest + " of " + snapshot.nodes().size() + " in sync";

@@ -67,7 +67,7 @@ public enum ClusterMode {
         return count;
     }
 
-    /// Checks a group count, saying what would be right.
+    /// Checks a shard count, saying what would be right.
     public int requireShards(int count) {
         int max = electsLeaders() ? ClusterShape.MAXIMUM_SHARDS : 1;
         if (count < 1 || count > max) {

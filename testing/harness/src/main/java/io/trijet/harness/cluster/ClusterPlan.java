@@ -64,7 +64,7 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
         return shape.brokerNames();
     }
 
-    /// The group that holds what is the cluster's, and the only one of most modes.
+    /// The shard that holds what is the cluster's, and the only one of most modes.
     public String firstBrokerName() {
         return brokerNames().getFirst();
     }

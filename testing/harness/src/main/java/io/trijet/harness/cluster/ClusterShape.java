@@ -22,7 +22,7 @@ public record ClusterShape(ClusterMode mode, int nodes, int shardCount, ClusterP
         return new ClusterShape(mode, mode.defaultNodes(), mode.defaultShards(), flush);
     }
 
-    /// The groups' names: `broker-a`, `broker-b`, …
+    /// The shards' names: `broker-a`, `broker-b`, …
     public List<String> brokerNames() {
         return IntStream.range(0, shardCount)
                 .mapToObj(number -> FIRST_BROKER_NAME + (char) ('a' + number))
@@ -34,7 +34,7 @@ public record ClusterShape(ClusterMode mode, int nodes, int shardCount, ClusterP
         return mode == other.mode && nodes == other.nodes && shardCount == other.shardCount;
     }
 
-    /// For people: `mode raft with 3 nodes and 3 groups`.
+    /// For people: `mode raft with 3 nodes and 3 broker names`.
     public String describe() {
         var text = "mode " + mode.word() + " with " + nodes + (nodes == 1 ? " node" : " nodes");
         return shardCount == 1 ? text : text + " and " + shardCount + " broker names";

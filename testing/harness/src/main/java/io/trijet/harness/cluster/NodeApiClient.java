@@ -93,7 +93,7 @@ public final class NodeApiClient implements AutoCloseable {
         return AnswerJson.read(answer, Handover.class);
     }
 
-    /// `GET /v1/replication`: how each group stands, as this node knows it.
+    /// `GET /v1/replication`: how each shard stands, as this node knows it.
     public ReplicationReport replication(NodePlan node) throws IOException, Rejected, InterruptedException {
         return replication(node, QUICK);
     }
@@ -149,7 +149,7 @@ public final class NodeApiClient implements AutoCloseable {
         return AnswerJson.read(get(node, path, deadline), UnservedRange.class);
     }
 
-    /// `POST /v1/promote`: makes the node the group's leader.
+    /// `POST /v1/promote`: makes the node the shard's leader.
     public Promotion promote(NodePlan node, String brokerName, boolean acceptDataLoss, Duration deadline)
             throws IOException, Rejected, InterruptedException {
         var answer = post(node, "/v1/promote", Map.of("group", brokerName, "acceptDataLoss", acceptDataLoss), deadline);

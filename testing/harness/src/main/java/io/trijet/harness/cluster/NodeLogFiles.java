@@ -17,7 +17,7 @@ public final class NodeLogFiles {
 
     private NodeLogFiles() {}
 
-    /// The directories of a node's groups, in their order.
+    /// The directories of a node's shards, in their order.
     public static List<Path> shards(NodePlan node) throws IOException {
         try (var files = Files.list(node.data())) {
             return files.filter(file -> file.getFileName().toString().startsWith("group-"))

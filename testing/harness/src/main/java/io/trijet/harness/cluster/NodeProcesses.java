@@ -71,7 +71,7 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
         return new StartWait(this::get, isReplaced, http, patience);
     }
 
-    /// What the node says of its groups; empty if it does not answer.
+    /// What the node says of its shards; empty if it does not answer.
     public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
         if (find(node)
                 .filter(process -> process.state() == NodeProcess.State.RUNNING)

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /// older clients use by default. `isDense`: the ports are consecutive, in a `PortBlock`.
 public record PortPlan(
         int lab, int firstHttp, int firstNamesrv, int firstGrpc, int firstMember, int firstBroker, boolean isDense) {
-    /// In a block, behind the ports of all groups.
+    /// In a block, behind the ports of all shards.
     private static final int GRPC_IN_BLOCK = PortBlock.SIZE - 10;
 
     private static final int NODE_STEP = 10;
@@ -44,7 +44,7 @@ public record PortPlan(
         return firstMember + node * (isDense ? 1 : NODE_STEP);
     }
 
-    /// Where clients reach the groups of one node, in the order of their numbers, however many nodes there are.
+    /// Where clients reach the shards of one node, in the order of their numbers, however many nodes there are.
     public List<Integer> shards(int node, int shardCount) {
         return IntStream.range(0, shardCount)
                 .map(shard -> isDense

@@ -33,7 +33,7 @@ public record SwitchTimes(Map<Step, Long> millis) {
         }
     }
 
-    /// One node's own account of one group.
+    /// One node's own account of one shard.
     public record Account(String node, ShardReport shard) {}
 
     /// Change of leader to be timed: away from `from`, to the leader of `term`, not before `sinceMillis`.

@@ -63,7 +63,7 @@ public final class TemporaryCluster implements AutoCloseable {
         return start(options, NodeCommand.ofThisProcess());
     }
 
-    /// Forms it, starts all nodes, and waits until each group has a leader and everyone is in sync.
+    /// Forms it, starts all nodes, and waits until each shard has a leader and everyone is in sync.
     public static TemporaryCluster start(Options options, NodeCommand command)
             throws ClusterException, InterruptedException {
         var cluster = formatted(options, command);
@@ -208,14 +208,14 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// What the node says of its groups; empty if it does not answer.
+    /// What the node says of its shards; empty if it does not answer.
     public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
         var account = processes.replication(node);
         for (var shard : account.map(ReplicationReport::shards).orElse(List.of())) termLeaders.note(node.name(), shard);
         return account;
     }
 
-    /// Waits until each group has a leader and everyone is in sync.
+    /// Waits until each shard has a leader and everyone is in sync.
     public void awaitSettled() throws ClusterException, InterruptedException {
         awaitSettled(Patience.usual());
     }
@@ -232,7 +232,7 @@ public final class TemporaryCluster implements AutoCloseable {
         return SettledRule.isSettled(accounts());
     }
 
-    /// The terms of all groups, added up: it grows with every election. Empty unless all nodes answer.
+    /// The terms of all shards, added up: it grows with every election. Empty unless all nodes answer.
     public OptionalLong terms() throws InterruptedException {
         return accounts().isEmpty() ? OptionalLong.empty() : OptionalLong.of(termLeaders.opened());
     }

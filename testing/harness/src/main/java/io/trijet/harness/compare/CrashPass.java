@@ -38,7 +38,7 @@ public record CrashPass(
     /// and how long nobody helps.
     public record Options(long messages, SendingApplication.Pace pace, Duration handsOff) {}
 
-    /// `switchMillis`: from the kill until the dead leader's groups took messages again without help; null: not
+    /// `switchMillis`: from the kill until the dead leader's shards took messages again without help; null: not
     /// within `handsOffMillis`. `operatorMillis`: from what the operator did then (`operatorDid`) until they took
     /// them.
     public record Result(

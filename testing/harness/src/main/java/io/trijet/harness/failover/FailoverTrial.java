@@ -39,7 +39,7 @@ final class FailoverTrial {
     private static final Duration POLL = Duration.ofMillis(100);
     /// A connection that broke is noticed within it.
     private static final Duration NOTICED = Duration.ofMillis(100);
-    /// A group that does not answer is waited for so many times the planned time.
+    /// A shard that does not answer is waited for so many times the planned time.
     private static final int PATIENCE = 3;
     /// The client asks for routes every 30 s and tries again a few seconds after a pull that failed.
     private static final Duration CONSUMER_IS_BACK_WITHIN = Duration.ofSeconds(45);
@@ -169,7 +169,7 @@ final class FailoverTrial {
         }
     }
 
-    /// Until it is over: the least time has passed, and every group answered and reached the consumer, or was
+    /// Until it is over: the least time has passed, and every shard answered and reached the consumer, or was
     /// waited for long enough. True if all of them reached the consumer.
     private boolean endure(InjectedFault fault, LeaderProbes probes, SwitchWatch change, Taking taking)
             throws ClusterException, IOException, InterruptedException {
@@ -189,7 +189,7 @@ final class FailoverTrial {
         }
     }
 
-    /// The group answers again, and the consumer has got something from it that was stored since.
+    /// The shard answers again, and the consumer has got something from it that was stored since.
     private static boolean isBack(
             InjectedFault strike, String brokerName, LeaderProbes probes, ConsumingApplication consumption) {
         return probes.firstNanos(brokerName)

@@ -78,9 +78,9 @@ record TrialResult(
 
     /// Result of one trial for an application that consumes. Pure.
     ///
-    /// `longestConsumerGapMillis`: it got nothing for so long from the queues of a struck group, from the fault
-    /// on; of several groups the longest. Time in which there was nothing to get counts too. `cameBack`: within
-    /// the trial it got something from each struck group again that was stored after the switch; if not, the
+    /// `longestConsumerGapMillis`: it got nothing for so long from the queues of a struck shard, from the fault
+    /// on; of several shards the longest. Time in which there was nothing to get counts too. `cameBack`: within
+    /// the trial it got something from each struck shard again that was stored after the switch; if not, the
     /// gap is at least that long. `longestOverallGapMillis`: nothing from any queue. `redelivered`: given again
     /// from the same place. `skipped`: acknowledged and never given, although everyone was back and it had time
     /// to catch up.

@@ -47,7 +47,7 @@ public final class TopicWorkload {
     }
 
     /// Which of what was acknowledged is not there now, and where: each node's name server must know the topic
-    /// with its queues, and the group must be known.
+    /// with its queues, and the shard must be known.
     public List<String> gone() throws Failure {
         var gone = new ArrayList<String>();
         for (var node : plan.nodes()) {

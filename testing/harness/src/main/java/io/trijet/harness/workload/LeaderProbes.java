@@ -60,7 +60,7 @@ public final class LeaderProbes implements AutoCloseable {
         }
     }
 
-    /// When a live node first acknowledged for the group; empty if none has yet.
+    /// When a live node first acknowledged for the shard; empty if none has yet.
     public Optional<Long> firstNanos(String brokerName) {
         return Optional.ofNullable(firstNanos.get(brokerName));
     }

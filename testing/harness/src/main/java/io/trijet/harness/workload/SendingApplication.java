@@ -160,7 +160,7 @@ public final class SendingApplication implements AutoCloseable {
         return Gaps.longestMillis(sent, fromNanos, toNanos);
     }
 
-    /// How many each group acknowledged.
+    /// How many each shard acknowledged.
     public Map<String, Long> byShard() {
         var counts = new HashMap<String, Long>();
         for (var one : sent) one.place().ifPresent(at -> counts.merge(at.queue().broker(), 1L, Long::sum));

@@ -20,9 +20,9 @@ import java.util.Optional;
 /// Checks the outcomes of orders and reminders against their sender's decisions. Pure.
 public final class OrderJudge {
     private static final Duration MAX_EARLY = Duration.ofSeconds(1);
-    /// While its group served others.
+    /// While its shard served others.
     private static final Duration MAX_LATE = Duration.ofSeconds(2);
-    /// Between two acknowledgements of a group that serves.
+    /// Between two acknowledgements of a shard that serves.
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(300);
 
     private final OrderHistory history;
@@ -37,7 +37,7 @@ public final class OrderJudge {
         for (var message : history.messages()) messages.put(message.id(), message);
     }
 
-    /// `others` were sent at the same time and show when which group served.
+    /// `others` were sent at the same time and show when which shard served.
     static void judge(OrderHistory history, List<SentMessage> others, Findings findings) {
         var judge = new OrderJudge(history, findings);
         judge.readService(others);
@@ -121,7 +121,7 @@ public final class OrderJudge {
         return Math.min(given.storedNanos(), given.atNanos());
     }
 
-    /// For how long a group served within these times.
+    /// For how long a shard served within these times.
     private Duration served(String brokerName, long fromNanos, long toNanos) {
         var at = acknowledged.getOrDefault(brokerName, new long[0]);
         int next = Arrays.binarySearch(at, fromNanos);
