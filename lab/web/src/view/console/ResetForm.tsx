@@ -90,7 +90,7 @@ function Preview({ plan: { queues }, isBusy, onYes, onNo }: { plan: OffsetReset;
     <div role="group" aria-label="Preview">
       <p class="row">
         <strong role="status">
-          The group would skip {sum('skipped')}, and get {sum('repeated')} again.
+          The group would skip {sum('skipped')} and receive {sum('repeated')} again.
         </strong>
         <PlainButton label="Reset" tone="danger" reason={null} isBusy={isBusy} onPress={onYes} />
         <PlainButton label="Cancel" reason={null} onPress={onNo} />
