@@ -224,7 +224,7 @@ class ListenerTest {
         var socket = connect();
         var out = socket.getOutputStream();
         out.write(request(RequestCode.SEND_MESSAGE_V2, 0, 1, "large", 10 * FRAME_LIMIT));
-        assertThat(readFrame(socket)).contains("\"code\":13", "\"opaque\":1", "at most " + (FRAME_LIMIT - 4));
+        assertThat(readFrame(socket)).contains("\"code\":13", "\"opaque\":1", "maximum of " + (FRAME_LIMIT - 4));
         out.write(frame("and then"));
         assertThat(readFrame(socket)).isEqualTo("and then");
         assertThat(meter.count(ServerMetric.CLIENT_INBOUND_FULL)).isZero();
