@@ -100,6 +100,7 @@ final class ClusterQueries {
     QueuePage page(String shard, QueuePage.Wanted wanted) {
         if (!isKept(shard))
             return answer(shard, RequestCode.READ_QUEUE, QueuePageHandler.request(wanted))
+                    .await()
                     .filter(answer -> answer.code() == ResponseCode.SUCCESS)
                     .map(QueuePageHandler::read)
                     .orElseThrow(() -> unanswered(shard));
@@ -115,13 +116,12 @@ final class ClusterQueries {
     }
 
     /// The whole answer of a shard, whatever it is.
-    private Optional<Frame> answer(String shard, int code, Fields fields) {
-        return asked(
-                        PATIENCE,
-                        (Consumer<Optional<Frame>> answer) ->
-                                requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer))
-                .join()
-                .flatMap(Function.identity());
+    private Pending<Frame> answer(String shard, int code, Fields fields) {
+        var asked = asked(
+                PATIENCE,
+                (Consumer<Optional<Frame>> answer) ->
+                        requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer));
+        return () -> asked.join().flatMap(Function.identity());
     }
 
     static Problem unanswered(String shard) {
@@ -133,23 +133,27 @@ final class ClusterQueries {
     }
 
     /// The topic's queues in a shard that ever had a message, as this node has them or, if it keeps none, the
-    /// leader. Empty if that does not answer.
+    /// leader. Empty if that does not answer, or answers with an error.
     Optional<SortedMap<QueueKey, QueueRange>> queues(ShardView shard, String topic) {
-        return isKept(shard.name())
-                ? Optional.of(TopicPages.ranges(shard, topic))
-                : answer(shard.name(), RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic))
-                        .map(answer -> queues(answer, topic));
+        return askQueues(shard, topic).await();
     }
 
-    private static SortedMap<QueueKey, QueueRange> queues(Frame answer, String topic) {
+    /// The same, for several at once.
+    Pending<SortedMap<QueueKey, QueueRange>> askQueues(ShardView shard, String topic) {
+        if (isKept(shard.name())) return () -> Optional.of(TopicPages.ranges(shard, topic));
+        var asked = answer(shard.name(), RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic));
+        return () -> asked.await().flatMap(answer -> queuesOf(answer, topic));
+    }
+
+    static Optional<SortedMap<QueueKey, QueueRange>> queuesOf(Frame answer, String topic) {
         var queues = new TreeMap<QueueKey, QueueRange>();
-        // The shard may not have the topic.
-        if (answer.code() != ResponseCode.SUCCESS) return queues;
+        if (answer.code() == ResponseCode.TOPIC_NOT_EXIST) return Optional.of(queues);
+        if (answer.code() != ResponseCode.SUCCESS) return Optional.empty();
         TopicStats.fromJson(Json.read(answer.body())).queues().forEach((queue, range) -> {
             if (range.maxOffset() > 0)
                 queues.put(new QueueKey(topic, queue.queueId()), new QueueRange(range.minOffset(), range.maxOffset()));
         });
-        return queues;
+        return Optional.of(queues);
     }
 
     /// The message at a physical offset, as this node has it.

@@ -22,12 +22,14 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.QueueRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -52,7 +54,11 @@ final class ConsumerGroups {
     }
 
     /// Queries about one group, all sent at once.
-    private record Queries(String group, Pending<GroupMembers> members, Map<String, Pending<ConsumeStats>> progress) {}
+    private record Queries(
+            String group,
+            Pending<GroupMembers> members,
+            Map<String, Pending<ConsumeStats>> progress,
+            List<Pending<SortedMap<QueueKey, QueueRange>>> deadLetters) {}
 
     /// A page of groups, unless asked otherwise those with the most to read first.
     ConsumerList list(ListPart part) {
@@ -119,7 +125,13 @@ final class ConsumerGroups {
                             RequestCode.GET_CONSUME_STATS,
                             Fields.of("consumerGroup", group),
                             ConsumeStats::fromJson));
-        return new Queries(group, members, progress);
+        var topic = Names.deadLetterTopic(group);
+        boolean hasDeadLetters = view.shards().getFirst().state().catalog().topic(topic) != null;
+        var deadLetters = view.shards().stream()
+                .filter(_ -> hasDeadLetters)
+                .map(shard -> cluster.askQueues(shard, topic))
+                .toList();
+        return new Queries(group, members, progress, deadLetters);
     }
 
     /// One queue as the group has read it. `waitingSince` is when its oldest message was stored.
@@ -161,6 +173,7 @@ final class ConsumerGroups {
         private final Optional<GroupClients> clients;
         private final Optional<List<Progress>> progress;
         private final Optional<Long> oldestMillis;
+        private final long deadLetters;
         private final boolean isLate;
         private final Supplier<List<Reply<GroupActivity>>> activity;
 
@@ -168,7 +181,15 @@ final class ConsumerGroups {
             this.view = view;
             group = asked.group;
             clients = asked.members.await().map(GroupClients::new);
-            progress = broadcasts() ? Optional.empty() : progress(asked);
+            var dead = asked.deadLetters.stream().map(Pending::await).toList();
+            deadLetters = dead.stream()
+                    .flatMap(Optional::stream)
+                    .flatMap(queues -> queues.values().stream())
+                    .mapToLong(range -> range.maxOffset() - range.minOffset())
+                    .sum();
+            // The count of dead letters cannot be unknown. An unknown lag marks it as a lower bound.
+            boolean isComplete = dead.stream().allMatch(Optional::isPresent);
+            progress = broadcasts() || !isComplete ? Optional.empty() : progress(asked);
             oldestMillis = progress.stream()
                     .flatMap(List::stream)
                     .flatMap(queue -> queue.waitingSince.stream())
@@ -211,7 +232,7 @@ final class ConsumerGroups {
                     queues.map(all -> all.stream().mapToLong(ConsumedQueue::lag).sum()),
                     oldestMillis,
                     connected.size(),
-                    deadLetters(),
+                    deadLetters,
                     facts.isPaused(),
                     broadcasts(),
                     clients.isPresent() && !group.startsWith(Names.MIRROR_GROUP_PREFIX)
@@ -224,17 +245,6 @@ final class ConsumerGroups {
                     facts.rates().map(LagCauses.Rates::sent),
                     facts.rates().map(LagCauses.Rates::delivered),
                     AccessLists.limits(catalog.settings().of(new SettingScope(SettingScope.Kind.GROUP, group))));
-        }
-
-        /// On all broker names that respond, also on those of which this node has no replica.
-        private long deadLetters() {
-            var topic = Names.deadLetterTopic(group);
-            if (view.shards().getFirst().state().catalog().topic(topic) == null) return 0;
-            return view.shards().stream()
-                    .flatMap(shard -> cluster.queues(shard, topic).stream())
-                    .flatMap(queues -> queues.values().stream())
-                    .mapToLong(range -> range.maxOffset() - range.minOffset())
-                    .sum();
         }
 
         private List<NodeActivity.Throttled> throttled(List<Reply<NodeActivity>> nodes) {
