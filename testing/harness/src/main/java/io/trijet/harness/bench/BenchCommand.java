@@ -219,6 +219,10 @@ public abstract class BenchCommand implements Callable<Integer> {
             var report = new FloorReport(measured, floor);
             own.output.print(report, report::toText);
             return report.isAllAcknowledged() ? ExitCode.DONE : ExitCode.NO;
+        } catch (Failure e) {
+            // The measurement may have taken minutes.
+            own.output.print(measured, measured::toText);
+            throw e;
         }
     }
 

@@ -9,8 +9,12 @@ import io.trijet.harness.machine.BackgroundCommand;
 import io.trijet.tools.wire.AckStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +28,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /// wait for their acknowledgement as the official client's do. Thread-safe.
 final class FloorLoad implements Load {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
+    private static final Duration LOOK = Duration.ofMillis(200);
 
     /// A send that is acknowledged once the server has stored `endBytes`.
     private record Pending(long endBytes, CompletableFuture<Boolean> isStored) {}
@@ -50,15 +55,27 @@ final class FloorLoad implements Load {
         try (var listener = FloorServer.listen()) {
             var server = BackgroundCommand.start(
                     directory.resolve("log"), command(listener.socket().getLocalPort(), directory));
-            listener.socket().setSoTimeout((int) STARTS_WITHIN.toMillis());
-            var client = listener.socket().accept();
-            client.setTcpNoDelay(true);
-            return new FloorLoad(directory, server, removal, client.getChannel());
+            return new FloorLoad(
+                    directory, server, removal, accept(listener, server.process(), directory.resolve("log")));
         } catch (IOException e) {
             removal.close();
             throw new ClusterException(
                     "the floor program did not start: " + e.getMessage(), "it needs 96 MiB in " + below, e);
         }
+    }
+
+    /// Fails with the program's output as soon as it has exited, and ends a program that does not connect in time.
+    static SocketChannel accept(ServerSocketChannel listener, Process server, Path log) throws IOException {
+        listener.socket().setSoTimeout((int) LOOK.toMillis());
+        for (long look = 0; look < STARTS_WITHIN.dividedBy(LOOK) && server.isAlive(); look++) {
+            try {
+                return listener.socket().accept().getChannel().setOption(StandardSocketOptions.TCP_NODELAY, true);
+            } catch (SocketTimeoutException _) {
+                // It is still starting, or has exited.
+            }
+        }
+        server.destroyForcibly();
+        throw new IOException(Files.readString(log).lines().findFirst().orElse("it did not connect"));
     }
 
     private static List<String> command(int port, Path directory) {

@@ -17,7 +17,9 @@ record WorkCounters(Map<WorkCount, Long> totals) {
         var work = new TreeMap<String, Double>();
         totals.forEach((count, total) -> {
             var first = before.totals.get(count);
-            if (first != null && total >= first && messages > 0)
+            if (first == null || total < first || messages == 0) return;
+            // Allocation is counted at collections, and a short run may have none.
+            if (count != WorkCount.ALLOCATED_BYTES || total > first)
                 work.put(count.key, BenchReport.rounded((total - first) * 1000.0 / messages));
         });
         return work;

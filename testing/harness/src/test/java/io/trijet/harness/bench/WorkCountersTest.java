@@ -2,7 +2,9 @@
 package io.trijet.harness.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.harness.machine.BackgroundCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,8 @@ final class WorkCountersTest {
 
         assertThat(after.perThousand(before, 2_000)).isEqualTo(Map.of("fsyncs", 125.0));
         assertThat(after.perThousand(before, 0)).isEmpty();
+        var idle = new WorkCounters(Map.of(WorkCount.FSYNCS, 3L, WorkCount.ALLOCATED_BYTES, 8L));
+        assertThat(idle.perThousand(idle, 10)).isEqualTo(Map.of("fsyncs", 0.0));
         assertThat(KernelCounters.readWriteCalls(List.of(-1L))).isEmpty();
         assertThat(KernelCounters.contextSwitches(List.of())).isEmpty();
         assertThat(KernelCounters.diskOf(Path.of("/proc"))).isEmpty();
@@ -79,6 +83,18 @@ final class WorkCountersTest {
             assertThat(report.outcomes().unknown()).isEqualTo(100);
             assertThat(new FloorReport(report, report).isAllAcknowledged()).isFalse();
             assertThat(new FloorReport(report, report).toText()).doesNotContain("RATIO");
+        }
+    }
+
+    @Test
+    void a_floor_that_cannot_start_gives_its_reason() throws Exception {
+        var log = directory.resolve("log");
+        var server = BackgroundCommand.start(log, List.of("sh", "-c", "echo No space left on device; exit 1"));
+        try (var listener = FloorServer.listen()) {
+            assertThatThrownBy(() -> FloorLoad.accept(listener, server.process(), log))
+                    .hasMessage("No space left on device");
+        } finally {
+            server.end();
         }
     }
 
