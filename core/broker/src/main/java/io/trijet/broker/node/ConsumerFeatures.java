@@ -211,6 +211,7 @@ final class ConsumerFeatures {
                 storage.queues(),
                 storage.arrivals(),
                 writing.messages(),
+                writing.appender(),
                 writing.pending(),
                 storage.timers(),
                 services.leadership(),

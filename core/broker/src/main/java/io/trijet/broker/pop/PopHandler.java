@@ -40,6 +40,9 @@ public final class PopHandler implements Feature {
     /// Start offsets in one record: with the longest names they fit a small one.
     private static final int MAX_STARTS = 1024;
 
+    private static final Response OVERLOADED = Response.reject(
+            ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
+
     private final PopParts parts;
     private final ShardContext context;
     private final SubscriptionGroups groups;
@@ -186,7 +189,7 @@ public final class PopHandler implements Feature {
                 source.step(search, aboveLimit.isEmpty(), parts.timers().clock().wallMillis());
         switch (outcome) {
             case Outcome.Found(var batch) -> give(pop, batch, begunNanos);
-            case Outcome.Available() -> answer(pop, true, false);
+            case Outcome.Available() -> whenStarted(pop, () -> answer(pop, true, false));
             case Outcome.Unstarted() -> start(pop);
             case Outcome.NotLeading() -> rejectAsFollower(pop.exchange());
             case Outcome.Unfinished() -> pause(search);
@@ -258,9 +261,7 @@ public final class PopHandler implements Feature {
         if (!parts.leadership().isHere())
             return Response.reject(
                     ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
-        if (!parts.pending().hasRoom(0))
-            return Response.reject(
-                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
+        if (!parts.pending().hasRoom(0)) return OVERLOADED;
         var request = pop.request();
         var group = request.group();
         var topic = parts.topics().find(request.topic());
@@ -315,8 +316,25 @@ public final class PopHandler implements Feature {
 
     private void nothing(PendingPop pop) {
         parts.traffic().missed();
-        if (pop.onlyReports()) answer(pop, false, false);
-        else pop.exchange().reject(ResponseCode.POLLING_TIMEOUT, "no message yet");
+        whenStarted(pop, () -> {
+            if (pop.onlyReports()) answer(pop, false, false);
+            else pop.exchange().reject(ResponseCode.POLLING_TIMEOUT, "no message yet");
+        });
+    }
+
+    /// A group that has been answered is owed all later messages. Its start must be safe by then, also if another
+    /// request proposed it: the next leader could start the group further on.
+    private void whenStarted(PendingPop pop, Runnable answer) {
+        if (!offsets.isStarting(pop.request())) {
+            answer.run();
+        } else if (!parts.appender().isOpen()) {
+            rejectAsFollower(pop.exchange());
+        } else if (!parts.pending().hasRoom(0)) {
+            pop.exchange().answer(OVERLOADED);
+        } else {
+            machine.flushOffsets();
+            parts.appender().whenSafe(whenStored(pop.exchange(), answer));
+        }
     }
 
     /// Messages that the group popped of the topic become visible again at this time.

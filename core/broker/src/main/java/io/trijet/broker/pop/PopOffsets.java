@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The offsets of POP consumer groups: where they start in a queue, and where they continue. Owned by the shard's lane.
 final class PopOffsets {
@@ -34,6 +35,14 @@ final class PopOffsets {
     OptionalLong next(String group, QueueKey queue) {
         var reset = machine.state().pendingReset(group, queue);
         return reset.isPresent() ? reset : machine.offset(group, queue);
+    }
+
+    /// Whether the group has an offset in one of the pop's queues that the next leader might not have at all.
+    boolean isStarting(Request.Pop pop) {
+        var safe = machine.safeState();
+        return queuesOf(pop)
+                .anyMatch(queue -> safe.offset(pop.group(), queue).isEmpty()
+                        && next(pop.group(), queue).isPresent());
     }
 
     /// Moves the group past messages that it does not want. False if this node does not lead.
@@ -85,11 +94,13 @@ final class PopOffsets {
     }
 
     private List<QueueKey> unstarted(Request.Pop pop) {
+        return queuesOf(pop).filter(queue -> next(pop.group(), queue).isEmpty()).toList();
+    }
+
+    private Stream<QueueKey> queuesOf(Request.Pop pop) {
         var topic = parts.topics().find(pop.topic());
-        if (topic == null) return List.of();
+        if (topic == null) return Stream.of();
         var ids = pop.queueId() >= 0 ? IntStream.of(pop.queueId()) : IntStream.range(0, topic.readQueues());
-        return ids.mapToObj(id -> new QueueKey(pop.topic(), id))
-                .filter(queue -> next(pop.group(), queue).isEmpty())
-                .toList();
+        return ids.mapToObj(id -> new QueueKey(pop.topic(), id));
     }
 }

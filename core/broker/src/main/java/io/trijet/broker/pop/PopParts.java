@@ -5,6 +5,7 @@ import io.trijet.broker.group.GroupStarts;
 import io.trijet.broker.view.SummedGauges;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.access.AccessControl;
+import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.index.MessageArrivals;
@@ -24,6 +25,7 @@ public record PopParts(
         ConsumeQueues queues,
         MessageArrivals arrivals,
         MessageWriter writer,
+        Appender appender,
         PendingAppends pending,
         Timers timers,
         ShardLeadership leadership,

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Consumers that pop: what they get, and when it comes again.
@@ -357,6 +358,35 @@ final class PopTest {
         world.settle();
         world.world.runFor(2 * INVISIBLE_MILLIS * MILLI);
         assertThat(bodies(pop())).containsExactly("m");
+    }
+
+    /// A later start could lie behind messages that were sent meanwhile, once retention has shortened the queue.
+    @Test
+    void no_consumer_hears_that_there_is_nothing_before_the_start_of_its_group_is_safe() {
+        world.settle();
+        var leader = world.leader();
+        var followers = IntStream.range(0, 3)
+                .mapToObj(world::node)
+                .filter(node -> node != leader)
+                .toList();
+        followers.forEach(follower -> follower.machine().pause());
+        int first =
+                world.post(leader, consumer, RequestCode.POP_MESSAGE, fields(0).build());
+        int second =
+                world.post(leader, consumer, RequestCode.POP_MESSAGE, fields(0).build());
+        int query =
+                world.post(leader, consumer, RequestCode.NOTIFICATION, fields(0).build());
+        world.world.runFor(50 * MILLI);
+        for (int request : List.of(first, second, query))
+            assertThat(ConsumerWorld.answer(consumer, request)).isEmpty();
+
+        followers.forEach(follower -> follower.machine().resume());
+        world.world.runFor(50 * MILLI);
+        assertThat(Stream.of(first, second, query)
+                        .map(request -> ConsumerWorld.answer(consumer, request)
+                                .orElseThrow()
+                                .code()))
+                .containsExactly(ResponseCode.POLLING_TIMEOUT, ResponseCode.POLLING_TIMEOUT, ResponseCode.SUCCESS);
     }
 
     private static long terms(ConsumerWorld.Node node) {
