@@ -53,6 +53,7 @@ public final class PopHandler implements Feature {
     private final PopSource source;
     private final WaitingPops waiting;
     private final PopMemory memory;
+    private boolean isDraining;
 
     public PopHandler(ShardContext context, PopParts parts, SubscriptionGroups groups) {
         this.context = context;
@@ -88,6 +89,7 @@ public final class PopHandler implements Feature {
 
     @Override
     public void draining() {
+        isDraining = true;
         sendOn();
     }
 
@@ -294,12 +296,14 @@ public final class PopHandler implements Feature {
         if (search.pop().searchDeadlineNanos() - context.clock().nanos() <= 0) {
             nothing(search.pop());
             waiting.wakeWaiting(search.pop().key());
-        } else if (!waiting.pause(search)) tooMany(search.pop());
+        } else if (isDraining) search.pop().exchange().askAgain();
+        else if (!waiting.pause(search)) tooMany(search.pop());
     }
 
     /// The search has found nothing. A stale one may have missed messages, so the pop that waits longest looks again.
     private void await(PendingPop pop, boolean isStale) {
         if (pop.deadlineNanos() - context.clock().nanos() <= 0) nothing(pop);
+        else if (isDraining) pop.exchange().askAgain();
         else if (!waiting.await(pop)) tooMany(pop);
         if (isStale) waiting.wakeWaiting(pop.key());
     }

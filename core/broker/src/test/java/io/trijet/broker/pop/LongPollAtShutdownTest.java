@@ -5,6 +5,7 @@ import static io.trijet.broker.ConsumerWorld.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
@@ -48,6 +49,43 @@ final class LongPollAtShutdownTest {
 
         assertThat(ConsumerWorld.answer(client.line(), pop).orElseThrow().code())
                 .isEqualTo(ResponseCode.GO_AWAY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void a_waiting_pop_gets_its_response_at_the_leader_and_at_followers(int number) {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        world.createTopic("T", 1);
+        var client = new PoppingClient(world, "g");
+        client.configure("\"consumeEnable\":true");
+        world.settle();
+        var node = world.node(number);
+        var line = world.connect();
+        int pop = world.post(node, line, RequestCode.POP_MESSAGE, longPoll(client));
+        world.world.runFor(100 * MILLI);
+        assertThat(ConsumerWorld.answer(line, pop)).isEmpty();
+
+        drain(world, node);
+
+        assertThat(ConsumerWorld.answer(line, pop)).isPresent();
+    }
+
+    @Test
+    void a_pop_that_is_still_storing_the_start_of_its_group_does_not_begin_to_wait() {
+        var world = ConsumerWorld.single();
+        world.createTopic("T", 1);
+        var client = new PoppingClient(world, "g");
+        client.configure("\"consumeEnable\":true");
+        int pop = world.post(world.leader(), client.line(), RequestCode.POP_MESSAGE, longPoll(client));
+
+        drain(world, world.leader());
+
+        assertThat(ConsumerWorld.answer(client.line(), pop).orElseThrow().code())
+                .isEqualTo(ResponseCode.GO_AWAY);
+    }
+
+    private static Fields longPoll(PoppingClient client) {
+        return client.request("T").add("pollTime", 15_000).build();
     }
 
     private static void drain(ConsumerWorld world, ConsumerWorld.Node node) {
