@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 final class SimulatedVoterChanges {
     private static final long MAX_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long AGAIN_NANOS = RunPlan.SECOND;
+    private static final long REMOVE_NANOS = 300 * RunPlan.MILLI;
     private static final int MAX_LISTED = 20;
 
     private final SimulatedCluster cluster;
@@ -62,7 +63,17 @@ final class SimulatedVoterChanges {
         requestChange();
         ask();
         joinBySelf();
+        removeSoon(changeCount);
         world.after(chance.nextLong(MAX_PAUSE_NANOS), this::step);
+    }
+
+    /// A node can be removed only once it votes in no shard. The operator keeps trying until the next change.
+    private void removeSoon(int change) {
+        world.after(REMOVE_NANOS, () -> {
+            if (change != changeCount) return;
+            if (!leaving(newest).isEmpty()) ask();
+            removeSoon(change);
+        });
     }
 
     /// One machine in three that are not in the cluster does not wait for the operator.
