@@ -23,7 +23,7 @@ record BrokerInventory(
         Map<String, String> runtime,
         long transactions,
         SortedMap<String, Long> deadLetters) {
-    private static final String SCHEDULE = "scheduleMessageOffset_";
+    static final String SCHEDULE = "scheduleMessageOffset_";
 
     BrokerInventory {
         topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));

@@ -37,6 +37,9 @@ import java.util.stream.Collectors;
 /// which may be registered with the same name servers.
 public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     private static final String GROUP = "consumerGroup";
+    /// Only Trijet's brokers have this statistic.
+    private static final String UNDECIDED = "undecidedTransactions";
+
     private static final int PAGE = 2_000;
 
     public InventoryReader {
@@ -75,18 +78,21 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         var runtime = KvTable.fromJson(cluster.ask(address, RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE))
                 .table();
         long undecided = undecided(address, runtime);
+        if (!runtime.containsKey(UNDECIDED))
+            runtime = new PendingMessages(cluster, address).withAllDelayLevels(runtime);
         return new BrokerInventory(
                 name, address, topics, statics, groups, runtime, undecided, deadLetters(address, all.keySet()));
     }
 
     /// A Trijet broker reports the number itself.
     private long undecided(Address address, Map<String, String> runtime) throws Failure {
-        var reported = runtime.getOrDefault("undecidedTransactions", "");
+        var reported = runtime.getOrDefault(UNDECIDED, "");
         if (reported.matches("[0-9]{1,18}")) return Long.parseLong(reported);
         if (runtime.containsKey("refusals"))
             throw new Failure(
                     ExitCode.REJECTED, address + " does not report its undecided transactions", "upgrade that node");
-        return lag(address, SystemNames.TRANSACTION_GROUP).getOrDefault(Names.HALF_TOPIC, 0L);
+        var lag = lag(address, SystemNames.TRANSACTION_GROUP).get(Names.HALF_TOPIC);
+        return lag == null ? new PendingMessages(cluster, address).halfMessages() : lag;
     }
 
     /// Those that were not copied, by group, where there are any.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
@@ -46,6 +47,7 @@ final class BrokerWatchTest {
             case RequestCode.GET_ALL_TOPIC_CONFIG ->
                 Response.ok(new TopicConfigs(List.of(TopicConfig.of("T", 4, 6)), new DataVersion(1, 0, 1)).encode());
             case RequestCode.GET_CONSUME_STATS -> Response.ok(new ConsumeStats(new TreeMap<>(), 0).encode());
+            case RequestCode.GET_MAX_OFFSET -> Response.ok(Fields.of("offset", "0"));
             case RequestCode.GET_BROKER_RUNTIME_INFO -> Response.ok(new KvTable(Map.of()).encode());
             case RequestCode.GET_BROKER_CONFIG, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> Response.ok();
             case RequestCode.GET_ROUTEINFO_BY_TOPIC -> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
@@ -35,6 +36,7 @@ final class InventoryReaderTest {
     private static final DataVersion VERSION = new DataVersion(1, 0, 1);
 
     private volatile int statsCode = ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST;
+    private volatile String unreportedQueue = "";
 
     private Response answer(Frame request) {
         return switch (request.code()) {
@@ -50,6 +52,12 @@ final class InventoryReaderTest {
             }
             case RequestCode.GET_BROKER_RUNTIME_INFO -> Response.ok(new KvTable(Map.of()).encode());
             case RequestCode.GET_BROKER_CONFIG -> Response.ok();
+            case RequestCode.GET_MIN_OFFSET -> Response.ok(Fields.of("offset", "2"));
+            case RequestCode.GET_MAX_OFFSET -> {
+                var queue =
+                        request.fields().get("topic") + "/" + request.fields().get("queueId");
+                yield Response.ok(Fields.of("offset", queue.equals(unreportedQueue) ? "5" : "0"));
+            }
             case RequestCode.GET_CONSUMER_CONNECTION_LIST ->
                 Response.reject(ResponseCode.CONSUMER_NOT_ONLINE, "nobody");
             case RequestCode.GET_CONSUME_STATS -> Response.reject(statsCode, "no progress");
@@ -71,6 +79,21 @@ final class InventoryReaderTest {
             assertThatThrownBy(() -> reader(broker).lagOf("T"))
                     .isInstanceOf(Failure.class)
                     .hasMessageContaining("no progress");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SCHEDULE_TOPIC_XXXX/0", "SCHEDULE_TOPIC_XXXX/17", "RMQ_SYS_TRANS_HALF_TOPIC/0"})
+    void messages_that_the_statistics_omit_are_waited_for(String queue) throws Exception {
+        unreportedQueue = queue;
+        try (var broker = new AnsweringBroker(this::answer)) {
+            var left = Remainder.of(reader(broker).read(), "broker-a", Set.of(), List.of());
+
+            assertThat(left.isEmpty()).isFalse();
+            assertThat(left.findings())
+                    .filteredOn(finding -> finding.verdict() == Finding.Verdict.PENDING)
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.why()).startsWith("3 "));
         }
     }
 
