@@ -2,7 +2,9 @@
 package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -110,6 +112,37 @@ class GroupsPerBrokerTest {
                 .containsExactly(ResponseCode.SUCCESS, ResponseCode.NO_PERMISSION, ResponseCode.SUCCESS);
         assertThat(listedOn("broker-b")).extracting(GroupConfig::consumeEnabled).containsExactly(false);
         assertThat(listedOn("broker-c")).extracting(GroupConfig::consumeEnabled).containsExactly(true);
+    }
+
+    @Test
+    void a_pause_from_an_outdated_view_changes_no_other_setting() {
+        var json = TestClient.bytes("{\"groupName\":\"g\",\"retryMaxTimes\":3}");
+        assertThat(ask("broker-b", RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, json)
+                        .code())
+                .isZero();
+
+        assertThat(pause("broker-b")).isZero();
+
+        assertThat(listedOn("broker-b"))
+                .extracting(GroupConfig::consumeEnabled, GroupConfig::maxRetries)
+                .containsExactly(tuple(false, 3));
+        assertThat(listedOn("broker-c")).extracting(GroupConfig::consumeEnabled).containsExactly(true);
+    }
+
+    @Test
+    void a_pause_does_not_bring_a_deleted_group_back() {
+        for (var broker : BROKERS) delete(broker, true);
+
+        assertThat(pause("broker-b")).isEqualTo(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);
+
+        assertThat(listedOn("broker-b")).isEmpty();
+    }
+
+    private int pause(String broker) {
+        var only = Fields.of(CatalogRequest.CreateGroup.ONLY_CONSUME_ENABLE, "true");
+        var json = TestClient.bytes("{\"groupName\":\"g\",\"consumeEnable\":false}");
+        return ask(broker, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, only, json)
+                .code();
     }
 
     @ParameterizedTest

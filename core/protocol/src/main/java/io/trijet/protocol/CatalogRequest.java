@@ -68,7 +68,8 @@ public sealed interface CatalogRequest extends Request {
                     nothing()),
             command(
                     to("UPDATE_AND_CREATE_SUBSCRIPTIONGROUP", 200, CATALOG, LEADER),
-                    (_, body) -> new CreateGroup(GroupConfig.fromJson(Json.read(body))),
+                    (in, body) -> new CreateGroup(
+                            GroupConfig.fromJson(Json.read(body)), in.flag(CreateGroup.ONLY_CONSUME_ENABLE, false)),
                     (create, _) -> List.of(toGroup(create.group().name(), CREATE, UPDATE))),
             command(
                     to("UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST", 225, CATALOG, LEADER),
@@ -203,7 +204,11 @@ public sealed interface CatalogRequest extends Request {
 
     record DeleteTopic(String topic) implements CatalogRequest {}
 
-    record CreateGroup(GroupConfig group) implements CatalogRequest {}
+    /// With `onlyConsumeEnable` an existing group is paused or resumed, and keeps its other settings. A node of a
+    /// released version ignores that field and stores the whole configuration.
+    record CreateGroup(GroupConfig group, boolean onlyConsumeEnable) implements CatalogRequest {
+        public static final String ONLY_CONSUME_ENABLE = "trijetOnlyConsumeEnable";
+    }
 
     /// `ifMissing`: only their names count, and they are created as their first consumer would.
     record CreateGroups(List<GroupConfig> groups, boolean ifMissing) implements CatalogRequest {

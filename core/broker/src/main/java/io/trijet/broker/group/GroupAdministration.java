@@ -13,6 +13,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
+import io.trijet.protocol.json.JsonObject;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -65,8 +66,10 @@ public final class GroupAdministration implements Feature {
 
     @Override
     public void install(RequestHandlers handlers) {
-        handlers.on(
-                CatalogRequest.CreateGroup.class, (request, exchange) -> create(List.of(request.group()), exchange));
+        handlers.on(CatalogRequest.CreateGroup.class, (request, exchange) -> {
+            if (request.onlyConsumeEnable()) setConsumeEnable(request.group(), exchange);
+            else create(List.of(request.group()), exchange);
+        });
         handlers.on(CatalogRequest.CreateGroups.class, (request, exchange) -> {
             if (request.ifMissing()) createMissing(request.groups(), exchange);
             else create(request.groups(), exchange);
@@ -110,6 +113,21 @@ public final class GroupAdministration implements Feature {
             changed.add(PerBroker.join(brokers.get(), each).orElseThrow());
         }
         put(changed, added, exchange);
+    }
+
+    /// The sender's view of the other settings may be out of date.
+    private void setConsumeEnable(GroupConfig wanted, Exchange exchange) {
+        var each = catalog().groupOnEach(brokers.get(), wanted.name());
+        if (each.isEmpty()) {
+            exchange.reject(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group " + wanted.name() + " does not exist");
+            return;
+        }
+        var change = JsonObject.builder()
+                .put("consumeEnable", wanted.consumeEnabled())
+                .build();
+        for (var broker : BrokerScope.of(exchange, brokers.get()).names())
+            each.computeIfPresent(broker, (_, group) -> group.with(change));
+        put(List.of(PerBroker.join(brokers.get(), each).orElseThrow()), 0, exchange);
     }
 
     private static SortedMap<String, String> attributes(@Nullable GroupConfig group) {

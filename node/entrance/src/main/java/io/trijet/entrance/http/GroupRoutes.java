@@ -8,6 +8,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.trijet.api.answer.OffsetReset;
 import io.trijet.entrance.http.ResetPlanner.Target;
+import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -186,7 +187,10 @@ final class GroupRoutes {
                     cluster.begin(
                             shards.getFirst(),
                             RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
-                            Fields.of("bname", shard),
+                            Fields.builder()
+                                    .add("bname", shard)
+                                    .add(CatalogRequest.CreateGroup.ONLY_CONSUME_ENABLE, true)
+                                    .build(),
                             changed.encode(),
                             ClusterQueries.OPERATOR));
         });
