@@ -110,7 +110,10 @@ public final class BackupCommand implements Callable<Integer> {
             try (var disk = FileDisk.at(directory)) {
                 var bar = new ProgressLine(System.err);
                 var manifest = new BackupRun(source, disk, thread, bar).run(Instant.now());
-                System.out.println("backup of cluster " + manifest.cluster() + " is complete: " + directory + ", "
+                var state = isLeaderless
+                        ? " has what the nodes had, and may lack acknowledged messages: "
+                        : " is complete: ";
+                System.out.println("backup of cluster " + manifest.cluster() + state + directory + ", "
                         + manifest.shards().size() + " broker names, " + bar.copied() + " new");
                 return DONE;
             }
