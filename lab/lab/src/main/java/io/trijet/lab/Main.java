@@ -57,7 +57,7 @@ public final class Main {
                 paramLabel = "PORT",
                 description =
                         "use a block of " + PortBlock.SIZE + " ports starting at PORT instead of 8070 (lab, HTTP),"
-                                + " 8081 (gRPC), 9876 (name servers), 10911 (brokers)")
+                                + " 8081 (gRPC), 9876 (name servers), 10911 (brokers); the load balancer takes free ports outside it")
         Optional<Integer> firstPort = Optional.empty();
 
         @Option(

@@ -102,13 +102,15 @@ public final class ConsolePages {
     public record LagCause(String kind, String text) {}
 
     /// The rates are messages of the last minute; empty if a leader did not answer. `quotas` are the group's own.
+    /// `missing` are the broker names that did not respond.
     public record ConsumerPage(
             @JsonUnwrapped ConsumerSummary consumer,
             Optional<List<ConsumedQueue>> queues,
             List<ConnectedClient> connected,
             Optional<Double> sentPerSecond,
             Optional<Double> deliveredPerSecond,
-            Map<String, String> quotas) {}
+            Map<String, String> quotas,
+            List<String> missing) {}
 
     /// Of the `lag`, `inFlight` messages are popped and not acknowledged, and `retried` of these more than once.
     /// `owner` is the client that has locked it, or pulled it last. `standsMillis` is how long the group has not

@@ -176,9 +176,12 @@ public final class GroupCommand {
     int status(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
         var admin = context.admin();
         var queues = admin.consumeStats(group);
-        if (queues.isEmpty()
-                && admin.groups().stream().noneMatch(known -> known.name().equals(group)))
-            throw new Failure(ExitCode.NO, "unknown consumer group " + group, "trijet group list");
+        if (KnownNames.lacksGroup(admin, group)) {
+            if (KnownNames.lacksOffsets(admin, group))
+                throw new Failure(ExitCode.NO, "unknown consumer group " + group, "trijet group list");
+            context.output.report("group " + group + " does not exist; these offsets remain until"
+                    + " 'trijet group delete " + group + " --with-offsets'");
+        }
         if (admin.broadcasts(group)) {
             context.output.report("group " + group + " is in broadcast mode: only its clients know their offsets");
             queues.clear();

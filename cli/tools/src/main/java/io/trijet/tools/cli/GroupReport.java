@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
 record GroupReport(ConsumerPage page, long nowMillis) {
     String text() {
         var text = new StringBuilder(state()).append('\n');
+        if (!page.missing().isEmpty())
+            text.append("not responding: ")
+                    .append(String.join(", ", page.missing()))
+                    .append("; trijet status shows why\n");
         for (var cause : page.consumer().causes())
             text.append("cause: ").append(cause.text()).append('\n');
         if (!page.connected().isEmpty())
@@ -48,7 +52,7 @@ record GroupReport(ConsumerPage page, long nowMillis) {
         parts.add(
                 group.broadcasts()
                         ? "broadcast mode, so only its clients know their lag"
-                        : group.lag().map(lag -> "lag " + lag).orElse("lag unknown: a broker name is not responding"));
+                        : group.lag().map(lag -> "lag " + lag).orElse("lag unknown"));
         group.waitingSinceMillis().ifPresent(since -> parts.add("the oldest message has waited " + age(since)));
         parts.add(group.clients() + (group.clients() == 1 ? " client" : " clients"));
         if (group.deadLetters() > 0)

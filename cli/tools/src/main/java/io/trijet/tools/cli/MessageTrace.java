@@ -8,8 +8,11 @@ import io.trijet.api.answer.ReplicationReport.ReplicaReport;
 import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.text.TextTable;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The trace of one stored message: which nodes have it, and which consumer groups received it. `safe` is whether it
@@ -66,6 +69,22 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                 .flatMap(account -> account.shard(brokerName).stream())
                 .filter(ShardReport::leads)
                 .max(Comparator.comparingLong(ShardReport::term));
+    }
+
+    /// The message on every node that was asked, and on the replicas that only the other nodes know of: the address
+    /// of a dead node may be unknown.
+    static List<Copy> copies(Map<String, Optional<ReplicationReport>> accounts, FoundMessage message) {
+        var known = accounts.values().stream().flatMap(Optional::stream).toList();
+        var leader = leader(known, message.brokerName());
+        var all = new LinkedHashMap<>(accounts);
+        known.stream()
+                .flatMap(account -> account.shard(message.brokerName()).stream())
+                .flatMap(shard -> shard.replicas().stream())
+                .forEach(replica -> all.putIfAbsent(replica.node(), Optional.empty()));
+        var copies = new ArrayList<Copy>();
+        all.forEach((name, account) ->
+                copies.add(Copy.of(name, account.flatMap(each -> each.shard(message.brokerName())), leader, message)));
+        return copies;
     }
 
     /// Whether any node knows that it is safe.

@@ -8,7 +8,6 @@ import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
 import io.trijet.api.answer.ReplicationReport;
-import io.trijet.tools.cli.MessageTrace.Copy;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.util.ArrayList;
@@ -97,17 +96,14 @@ final class TraceCommand implements Callable<Integer> {
             ConsoleClient node, Map<String, Optional<ReplicationReport>> accounts, FoundMessage message)
             throws Failure, InterruptedException {
         var known = accounts.values().stream().flatMap(Optional::stream).toList();
-        var leader = MessageTrace.leader(known, message.brokerName());
-        var copies = new ArrayList<Copy>();
-        accounts.forEach((name, account) ->
-                copies.add(Copy.of(name, account.flatMap(each -> each.shard(message.brokerName())), leader, message)));
         var deliveries = new ArrayList<MessageDelivery>();
         var topic = node.get("topic", Map.of("name", message.topic()), TopicPage.class);
         for (var consumer : topic.consumers()) {
             var page = node.get("consumer", Map.of("name", consumer.consumer()), ConsumerPage.class);
             deliveries.add(MessageDelivery.trace(page, message, (name, text) -> find(node, name, text)));
         }
-        return new MessageTrace(message, MessageTrace.isSafe(known, message), copies, deliveries);
+        return new MessageTrace(
+                message, MessageTrace.isSafe(known, message), MessageTrace.copies(accounts, message), deliveries);
     }
 
     private static boolean isId(FoundMessage message, String text) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 final class GroupDeletionTest {
     private final List<String> deleted = new CopyOnWriteArrayList<>();
     private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
     private volatile boolean mayList = true;
 
     @Test
@@ -63,12 +64,28 @@ final class GroupDeletionTest {
         assertThat(deleted).containsExactly("orders");
     }
 
+    @Test
+    void status_says_that_remaining_offsets_belong_to_no_group() throws IOException {
+        assertThat(run("status", "orders")).isEqualTo(ExitCode.DONE);
+        assertThat(err.toString()).doesNotContain("does not exist");
+
+        assertThat(run("status", "former")).isEqualTo(ExitCode.DONE);
+        assertThat(err.toString()).contains("group former does not exist", "--with-offsets");
+
+        assertThat(run("status", "nosuch")).isEqualTo(ExitCode.NO);
+    }
+
     private int delete(String... words) throws IOException {
+        return run("delete", words);
+    }
+
+    private int run(String command, String... words) throws IOException {
         try (var broker = new AnsweringBroker(this::respond)) {
-            var arguments = new ArrayList<>(List.of("delete", "--namesrv", broker.address()));
+            var arguments = new ArrayList<>(List.of(command, "--namesrv", broker.address()));
             arguments.addAll(List.of(words));
             return CommandLineProgram.parserOf(new GroupCommand())
                     .setOut(new PrintWriter(out, true))
+                    .setErr(new PrintWriter(err, true))
                     .execute(arguments.toArray(String[]::new));
         }
     }

@@ -93,6 +93,17 @@ final class MessageTraceTest {
     }
 
     @Test
+    void replicas_whose_address_is_unknown_are_listed_too() {
+        var accounts = Map.of("n0", Optional.of(account("leader", 0, 600, 600, 600)));
+
+        assertThat(MessageTrace.copies(accounts, MESSAGE))
+                .containsExactly(
+                        new Copy("n0", "leader", "on its disk"),
+                        new Copy("n1", "follower", "on its disk, as the leader knows; does not answer"),
+                        new Copy("n2", "follower", "does not answer"));
+    }
+
+    @Test
     void damage_counts_more_than_the_logs_end() {
         var own = ReplicationReport.of(JsonMapper.shared().readTree("""
                 {"groups":[{"group":"broker-c","role":"follower","persistedEnd":900,"end":900,

@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -58,7 +60,7 @@ final class ConsumerGroups {
             String group,
             Pending<GroupMembers> members,
             Map<String, Pending<ConsumeStats>> progress,
-            List<Pending<SortedMap<QueueKey, QueueRange>>> deadLetters) {}
+            Map<String, Pending<SortedMap<QueueKey, QueueRange>>> deadLetters) {}
 
     /// A page of groups, unless asked otherwise those with the most to read first.
     ConsumerList list(ListPart part) {
@@ -127,30 +129,23 @@ final class ConsumerGroups {
                             ConsumeStats::fromJson));
         var topic = Names.deadLetterTopic(group);
         boolean hasDeadLetters = view.shards().getFirst().state().catalog().topic(topic) != null;
-        var deadLetters = view.shards().stream()
-                .filter(_ -> hasDeadLetters)
-                .map(shard -> cluster.askQueues(shard, topic))
-                .toList();
+        var deadLetters = new LinkedHashMap<String, Pending<SortedMap<QueueKey, QueueRange>>>();
+        if (hasDeadLetters) for (var each : view.shards()) deadLetters.put(each.name(), cluster.askQueues(each, topic));
         return new Queries(group, members, progress, deadLetters);
     }
 
     /// One queue as the group has read it. `waitingSince` is when its oldest message was stored.
     private record Progress(MessageQueue queue, ConsumeStats.Progress told, Optional<Long> waitingSince) {}
 
-    /// Empty if a broker name did not answer: part of a sum would look like all of it.
-    private Optional<List<Progress>> progress(Queries asked) {
+    private List<Progress> progress(List<ConsumeStats> answers) {
         var found = new ArrayList<Progress>();
-        for (var entry : asked.progress().entrySet()) {
-            var stats = entry.getValue().await();
-            if (stats.isEmpty()) return Optional.empty();
-            stats.get()
-                    .queues()
+        for (var stats : answers)
+            stats.queues()
                     .forEach((queue, reported) -> found.add(new Progress(
                             queue,
                             reported,
                             lag(reported) == 0 ? Optional.empty() : storedAt(queue, reported.oldestOffset()))));
-        }
-        return Optional.of(found);
+        return found;
     }
 
     private static long lag(ConsumeStats.Progress reported) {
@@ -173,6 +168,7 @@ final class ConsumerGroups {
         private final Optional<GroupClients> clients;
         private final Optional<List<Progress>> progress;
         private final Optional<Long> oldestMillis;
+        private final SortedSet<String> missing = new TreeSet<>();
         private final long deadLetters;
         private final boolean isLate;
         private final Supplier<List<Reply<GroupActivity>>> activity;
@@ -181,15 +177,13 @@ final class ConsumerGroups {
             this.view = view;
             group = asked.group;
             clients = asked.members.await().map(GroupClients::new);
-            var dead = asked.deadLetters.stream().map(Pending::await).toList();
-            deadLetters = dead.stream()
-                    .flatMap(Optional::stream)
+            deadLetters = await(asked.deadLetters).stream()
                     .flatMap(queues -> queues.values().stream())
                     .mapToLong(range -> range.maxOffset() - range.minOffset())
                     .sum();
-            // The count of dead letters cannot be unknown. An unknown lag marks it as a lower bound.
-            boolean isComplete = dead.stream().allMatch(Optional::isPresent);
-            progress = broadcasts() || !isComplete ? Optional.empty() : progress(asked);
+            var stats = broadcasts() ? List.<ConsumeStats>of() : await(asked.progress);
+            // Part of a sum would look like all of it. An unknown lag marks the dead letters as a lower bound.
+            progress = broadcasts() || !missing.isEmpty() ? Optional.empty() : Optional.of(progress(stats));
             oldestMillis = progress.stream()
                     .flatMap(List::stream)
                     .flatMap(queue -> queue.waitingSince.stream())
@@ -201,6 +195,13 @@ final class ConsumerGroups {
                             .ofReplicas(
                                     RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", group), GroupActivity::fromJson)
                     : List::of;
+        }
+
+        /// The responses of the broker names; those that give none are noted as missing.
+        private <T> List<T> await(Map<String, Pending<T>> asked) {
+            var answers = new ArrayList<T>();
+            asked.forEach((name, pending) -> pending.await().ifPresentOrElse(answers::add, () -> missing.add(name)));
+            return answers;
         }
 
         private boolean broadcasts() {
@@ -244,7 +245,8 @@ final class ConsumerGroups {
                     connected,
                     facts.rates().map(LagCauses.Rates::sent),
                     facts.rates().map(LagCauses.Rates::delivered),
-                    AccessLists.limits(catalog.settings().of(new SettingScope(SettingScope.Kind.GROUP, group))));
+                    AccessLists.limits(catalog.settings().of(new SettingScope(SettingScope.Kind.GROUP, group))),
+                    List.copyOf(missing));
         }
 
         private List<NodeActivity.Throttled> throttled(List<Reply<NodeActivity>> nodes) {
