@@ -112,6 +112,8 @@ record RunPlan(
         var chance = world.random("plan");
         var modes = List.of(ReplicationMode.SINGLE, ReplicationMode.ASYNC, ReplicationMode.SYNC, ReplicationMode.RAFT);
         var drawn = modes.get(chance.nextInt(modes.size()));
+        // Half of the seeds have the default mode: growth, zones and version 5 clients run only there.
+        if (world.random("default mode").nextInt(3) == 0) drawn = ReplicationMode.RAFT;
         var chosen = choice.mode().orElse(drawn);
         int usualNodes = nodes(chosen, chance);
         boolean mayNotFsync = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
