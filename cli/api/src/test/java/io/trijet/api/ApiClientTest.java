@@ -79,7 +79,7 @@ class ApiClientTest {
     }
 
     @Test
-    void something_that_speaks_no_tls_is_told_from_nothing_that_answers() throws Exception {
+    void something_that_speaks_no_tls_is_distinguished_from_nothing_that_answers() throws Exception {
         var callers = new ConcurrentLinkedQueue<Socket>();
         try (var plain = frozen("HTTP/1.1 400 Bad Request\r\n\r\n", callers);
                 var silent = new Socket();

@@ -55,7 +55,7 @@ class PrivateKeyFileTest {
     }
 
     @Test
-    void a_key_that_cannot_be_read_is_refused_with_what_to_do() throws Exception {
+    void a_key_that_cannot_be_read_is_rejected_with_what_to_do() throws Exception {
         assertThatThrownBy(() -> PrivateKeyFile.read(file("ec-old-encryption.pem"), Optional.of("changeit")))
                 .hasMessageContaining("openssl pkcs8 -topk8");
         var encrypted = file("ec-encrypted.pem");

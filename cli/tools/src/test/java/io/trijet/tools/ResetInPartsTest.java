@@ -24,7 +24,7 @@ final class ResetInPartsTest {
     private static final int QUEUES = OffsetReset.MAX_QUEUES + 1;
 
     @Test
-    void a_later_part_that_is_rejected_tells_how_many_queues_are_reset() throws IOException {
+    void a_later_part_that_is_rejected_reports_how_many_queues_are_reset() throws IOException {
         assertThat(errorAfter(1))
                 .contains("no leader", OffsetReset.MAX_QUEUES + " of " + QUEUES + " queues were reset")
                 .doesNotContain("nothing was changed");

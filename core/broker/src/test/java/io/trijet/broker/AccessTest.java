@@ -62,7 +62,7 @@ final class AccessTest {
         var cluster = new TestCluster(
                 ReplicationMode.RAFT,
                 3,
-                List.of(TestCluster.GROUP, "broker-b", "broker-c"),
+                List.of(TestCluster.SHARD, "broker-b", "broker-c"),
                 settings -> settings.with(access));
         cluster.start();
         cluster.until(() -> cluster.nodes.stream()
@@ -412,7 +412,7 @@ final class AccessTest {
     }
 
     @Test
-    void permissive_nodes_count_what_they_would_refuse() {
+    void permissive_nodes_count_what_they_would_reject() {
         var open = start(AccessMode.PERMISSIVE);
         assertThat(client(open, open.node(0), null).sendMessage("orders", "m").code())
                 .isZero();
@@ -464,7 +464,7 @@ final class AccessTest {
             node.broker()
                     .requests()
                     .ask(
-                            TestCluster.GROUP,
+                            TestCluster.SHARD,
                             RequestCode.AUTH_UPDATE_USER,
                             Fields.of("username", "admin"),
                             superUser("admin", "taken").encode(),

@@ -24,7 +24,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_without_a_majority_shuts_its_doors_and_opens_them_when_another_is_back() {
+    void a_node_without_a_majority_shuts_clients_out_and_admits_them_again_when_another_is_back() {
         var cluster = started(ReplicationMode.RAFT, 2);
         var left = cluster.node(2);
         cluster.node(0).kill();
@@ -51,7 +51,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void who_listens_later_hears_at_once_that_the_doors_are_shut() {
+    void who_listens_later_learns_at_once_that_clients_are_shut_out() {
         var cluster = started(ReplicationMode.RAFT, 2);
         cluster.node(0).kill();
         cluster.node(1).kill();
@@ -63,7 +63,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_whose_disk_is_stuck_shuts_its_doors_and_opens_them_when_it_writes_again() {
+    void a_node_whose_disk_is_stuck_shuts_clients_out_and_admits_them_again_when_it_writes_again() {
         var cluster = started(ReplicationMode.RAFT, 0);
         cluster.node(0)
                 .machine

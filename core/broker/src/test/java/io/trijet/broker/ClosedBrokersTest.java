@@ -44,8 +44,8 @@ class ClosedBrokersTest {
                 .add("writeQueueNums", queues)
                 .add("perm", permission)
                 .add("topicFilterType", "SINGLE_TAG");
-        for (int group = 0; group < 3; group++) {
-            var client = new TestClient(cluster, cluster.node(0), group);
+        for (int shard = 0; shard < 3; shard++) {
+            var client = new TestClient(cluster, cluster.node(0), shard);
             assertThat(client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, fields.build())
                             .code())
                     .isZero();
@@ -112,7 +112,7 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void the_last_broker_name_stays_open_and_the_refusal_says_what_to_do() {
+    void the_last_broker_name_stays_open_and_the_rejection_says_what_to_do() {
         assertThat(wipe(0, "broker-a").code()).isZero();
         assertThat(wipe(0, "broker-c").code()).isZero();
 
@@ -144,7 +144,7 @@ class ClosedBrokersTest {
     }
 
     @Test
-    void the_order_of_queues_is_told_while_the_topic_has_them() {
+    void the_order_of_queues_is_reported_while_the_topic_has_them() {
         var text = "broker-a:8;broker-b:8;broker-c:8";
         ask(0, RequestCode.PUT_KV_CONFIG, Fields.of("namespace", "ORDER_TOPIC_CONFIG", "key", "T", "value", text));
         assertThat(order()).hasValue(text);

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Real nodes on simulated machines, and clients that speak real frames to them without a network between.
 public final class ConsumerWorld {
-    public static final String GROUP = "broker-a";
+    public static final String SHARD = "broker-a";
     public static final long MILLI = 1_000_000L;
     public static final long SECOND = 1000 * MILLI;
 
@@ -84,12 +84,12 @@ public final class ConsumerWorld {
         }
 
         public SimulatedLane lane() {
-            return machine.lane(GROUP);
+            return machine.lane(SHARD);
         }
 
         public void start() {
             var started = machine.start();
-            var environment = isOld ? OlderMember.of(started, Set.of(GROUP)) : started;
+            var environment = isOld ? OlderMember.of(started, Set.of(SHARD)) : started;
             lane().post(() -> {
                 try {
                     var begun = new BrokerNode(config, environment);
@@ -181,7 +181,7 @@ public final class ConsumerWorld {
         var settings = change.apply(NodeConfig.Settings.defaults(storage, FlushMode.SYNC));
         for (var member : members) {
             var config =
-                    new NodeConfig("trijet", "test-cluster", member.node(), members, List.of(GROUP), mode, settings);
+                    new NodeConfig("trijet", "test-cluster", member.node(), members, List.of(SHARD), mode, settings);
             nodes.add(new Node(new SimulatedNode(world, network, member.node()), config));
         }
         format();

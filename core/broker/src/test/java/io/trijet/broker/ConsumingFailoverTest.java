@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
-import static io.trijet.broker.ConsumerWorld.GROUP;
 import static io.trijet.broker.ConsumerWorld.SECOND;
+import static io.trijet.broker.ConsumerWorld.SHARD;
 import static io.trijet.broker.ConsumerWorld.bodies;
 import static io.trijet.broker.ConsumerWorld.number;
 import static io.trijet.broker.ConsumerWorld.pull;
@@ -59,7 +59,7 @@ final class ConsumingFailoverTest {
 
     private void promote(Node node, boolean acceptDataLoss) {
         var outcomes = new ArrayList<PromoteOutcome>();
-        node.broker().promote(GROUP, acceptDataLoss, outcomes::add);
+        node.broker().promote(SHARD, acceptDataLoss, outcomes::add);
         world.world.runUntil(() -> !outcomes.isEmpty(), 30 * SECOND);
         assertThat(outcomes).singleElement().isInstanceOf(PromoteOutcome.Promoted.class);
         world.settle();
@@ -131,7 +131,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_is_told_is_the_leaders_when_it_is_back() {
+    void what_a_leaderless_follower_receives_is_the_leaders_when_it_is_back() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) for (int queue = 1; queue < 4; queue++) world.send("T", queue, "m" + i);
@@ -159,7 +159,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_is_told_is_known_to_another_that_is_promoted() {
+    void what_a_leaderless_follower_receives_is_known_to_another_that_is_promoted() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -176,7 +176,7 @@ final class ConsumingFailoverTest {
 
     /// Else the group would skip the messages that get these offsets now.
     @Test
-    void what_a_leaderless_follower_is_told_of_messages_that_the_next_leader_lacks_is_forgotten() {
+    void what_a_leaderless_follower_receives_of_messages_that_the_next_leader_lacks_is_forgotten() {
         world = ConsumerWorld.of(ReplicationMode.ASYNC, 3);
         world.createTopic("T", 4);
         consumerAt(world.leader());
@@ -203,7 +203,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_is_told_is_logged_when_it_is_promoted() {
+    void what_a_leaderless_follower_receives_is_logged_when_it_is_promoted() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -224,7 +224,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_is_told_does_not_undo_what_the_log_says() {
+    void what_a_leaderless_follower_receives_does_not_undo_what_the_log_says() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         for (int i = 0; i < 3; i++) world.send("T", 1, "m" + i);
@@ -240,7 +240,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void what_a_leaderless_follower_is_told_of_a_new_group_is_logged_even_if_it_is_the_beginning() {
+    void what_a_leaderless_follower_receives_of_a_new_group_is_logged_even_if_it_is_the_beginning() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.settle();
@@ -293,7 +293,7 @@ final class ConsumingFailoverTest {
     }
 
     @Test
-    void an_owner_that_is_not_safe_is_not_told_and_the_client_does_not_wait_for_its_timeout() {
+    void an_owner_that_is_not_safe_is_not_reported_and_the_client_does_not_wait_for_its_timeout() {
         world.createTopic("T", 4);
         consumerAt(world.leader());
         world.node(1).kill();
@@ -308,7 +308,7 @@ final class ConsumingFailoverTest {
     }
 
     private List<Integer> lock(Node node, String client) {
-        var request = new QueueLockRequest("g", client, List.of(new MessageQueue("T", GROUP, 0)));
+        var request = new QueueLockRequest("g", client, List.of(new MessageQueue("T", SHARD, 0)));
         var answer = world.ask(node, world.connect(), RequestCode.LOCK_BATCH_MQ, Fields.NONE, request.encode());
         assertThat(answer.code()).as(answer.toString()).isZero();
         return LockedQueues.fromJson(Json.read(answer.body())).queues().stream()

@@ -322,7 +322,7 @@ final class CopiesTest {
 
     /// The log does not reach it, as if it did not know the node that leads.
     @Test
-    void a_node_that_was_away_hears_of_the_change_although_the_first_messages_are_lost() {
+    void a_node_that_was_away_learns_of_the_change_although_the_first_messages_are_lost() {
         var away = cluster.node(4);
         var lost = new TreeSet<String>();
         for (var node : cluster.nodes)

@@ -69,7 +69,7 @@ class DefaultClusterTest {
 
     /// Whoever sends one-way is not told.
     @Test
-    void refused_sends_are_counted_by_reason() {
+    void rejected_sends_are_counted_by_reason() {
         var client = client(0);
         send(client, "T", MessageProperties.NONE);
         var delayed = TestClient.sendFields("T", 0, MessageProperties.of(Map.of("TIMER_DELAY_SEC", "9999999")));
@@ -108,7 +108,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void a_consumer_that_is_handed_a_message_is_told_its_broker_name() {
+    void a_consumer_that_is_handed_a_message_is_given_its_broker_name() {
         var sent = new TestClient(cluster, cluster.node(1), 1).sendMessage("T", "body");
         var consumer = consumer("T");
         client(0)
@@ -221,7 +221,7 @@ class DefaultClusterTest {
                 "+lite.topic.expiration=5",
                 "+cleanup.polcy=DELETE"
             })
-    void a_topics_attribute_that_would_do_nothing_is_refused_by_name(String attribute) {
+    void a_topics_attribute_that_would_do_nothing_is_rejected_by_name(String attribute) {
         var rejected = createTopic(1, attribute);
         assertThat(rejected.code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
         assertThat(rejected.remark()).contains("attribute " + attribute.substring(1), "has no effect here");
@@ -255,7 +255,7 @@ class DefaultClusterTest {
     }
 
     @Test
-    void the_oldest_messages_time_is_told() {
+    void the_oldest_messages_time_is_reported() {
         long empty = earliestMessage(0);
         cluster.pass(Duration.ofMinutes(1));
         assertThat(earliestMessage(0)).isGreaterThan(empty);

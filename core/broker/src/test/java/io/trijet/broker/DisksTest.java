@@ -87,7 +87,7 @@ final class DisksTest {
     }
 
     @Test
-    void a_removal_is_refused_until_the_node_that_takes_the_copy_has_room() {
+    void a_removal_is_rejected_until_the_node_that_takes_the_copy_has_room() {
         use(cluster.node(0), 80);
         cluster.pass(Duration.ofSeconds(3));
         var without = listed().with(new NodeId("n3"), Role.LEAVING);

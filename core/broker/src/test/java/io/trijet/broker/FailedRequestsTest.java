@@ -77,7 +77,7 @@ final class FailedRequestsTest implements Meter {
     }
 
     private void behaveAsAServer() {
-        leader.machine.lane(TestCluster.GROUP).whenRequestFailed(survived::add);
+        leader.machine.lane(TestCluster.SHARD).whenRequestFailed(survived::add);
     }
 
     private static int sendToNoQueue(TestClient client) {
@@ -179,7 +179,7 @@ final class FailedRequestsTest implements Meter {
         var connection = new BrokenConnection();
         var frame = new Frame(
                 HeaderEncoding.JSON, code, Language.JAVA, FrameCodec.VERSION, 1, 0, null, fields, Response.NO_BODY);
-        leader.machine.lane(TestCluster.GROUP).post(() -> leader.broker().handle(frame, connection, 0));
+        leader.machine.lane(TestCluster.SHARD).post(() -> leader.broker().handle(frame, connection, 0));
         cluster.until(() -> connection.isClosed || !fatal.isEmpty());
         assertThat(fatal).isEmpty();
         assertThat(survived).hasSize(1);
@@ -203,7 +203,7 @@ final class FailedRequestsTest implements Meter {
     void an_exception_in_a_later_step_of_a_backup_piece_is_reported_to_its_caller() {
         behaveAsAServer();
         var isFailed = new AtomicBoolean();
-        leader.broker().backupPiece(TestCluster.GROUP, 0, new QueryCaller<>() {
+        leader.broker().backupPiece(TestCluster.SHARD, 0, new QueryCaller<>() {
             @Override
             public void accept(BackupPiece piece) {
                 bug();
@@ -222,7 +222,7 @@ final class FailedRequestsTest implements Meter {
     void an_exception_in_a_later_step_of_a_checksum_is_reported_to_its_caller() {
         behaveAsAServer();
         var reported = new ArrayList<String>();
-        leader.broker().checksum(TestCluster.GROUP, 0, Long.MAX_VALUE, new ChecksumCaller() {
+        leader.broker().checksum(TestCluster.SHARD, 0, Long.MAX_VALUE, new ChecksumCaller() {
             private int steps;
 
             @Override

@@ -116,7 +116,7 @@ class ForeignBrokersTest {
         var info = ClusterInfo.fromJson(Json.read(
                 client().ask(RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE).body()));
         assertThat(info.clusters()).containsEntry("DefaultCluster", List.of(OLD));
-        assertThat(info.ownBrokers()).extracting("brokerName").containsExactly(TestCluster.GROUP);
+        assertThat(info.ownBrokers()).extracting("brokerName").containsExactly(TestCluster.SHARD);
         assertThat(cluster.node(0).count(BrokerMetric.FOREIGN_BROKERS_REFUSED)).isZero();
     }
 
@@ -133,10 +133,10 @@ class ForeignBrokersTest {
     }
 
     @Test
-    void a_name_of_this_cluster_is_refused() {
+    void a_name_of_this_cluster_is_rejected() {
         cluster.start();
 
-        var rejected = register(client(), who(TestCluster.GROUP, ADDRESS, 0), version(1), topic("T", 4), topic("U", 4));
+        var rejected = register(client(), who(TestCluster.SHARD, ADDRESS, 0), version(1), topic("T", 4), topic("U", 4));
 
         assertThat(rejected.remark()).contains("already has a broker name broker-a");
         assertThat(queues("U")).isEmpty();
@@ -266,7 +266,7 @@ class ForeignBrokersTest {
 
     /// A consumer that gets a route without a broker leaves its queues.
     @Test
-    void a_node_that_was_started_again_tells_no_route_before_the_brokers_are_back() {
+    void a_node_that_was_started_again_reports_no_route_before_the_brokers_are_back() {
         cluster.start();
         registered();
         restart();

@@ -119,7 +119,7 @@ class ForwardingTest {
         int number = client.sendMessage("T", 0, "unknown", MessageProperties.NONE);
         cluster.until(() -> stored(0) == 2);
 
-        cluster.node(2).broker().promote(TestCluster.GROUP, true, _ -> {});
+        cluster.node(2).broker().promote(TestCluster.SHARD, true, _ -> {});
         cluster.until(() -> cluster.node(2).leads(0));
         long switched = cluster.world.nanos();
         cluster.until(() -> client.isClosed);
@@ -194,7 +194,7 @@ class ForwardingTest {
     void the_leader_was_changed_behind_the_back_of_who_handed_over_and_the_client_is_closed() {
         var client = follower();
         cluster.network.cutOneWay(new NodeId("n2"), N1);
-        cluster.node(2).broker().promote(TestCluster.GROUP, false, _ -> {});
+        cluster.node(2).broker().promote(TestCluster.SHARD, false, _ -> {});
         cluster.until(() -> cluster.node(0).shard().replication().leader().equals(Optional.of(new NodeId("n2"))));
 
         client.sendMessage("T", 0, "too late", MessageProperties.NONE);
@@ -208,7 +208,7 @@ class ForwardingTest {
     @Test
     void a_former_leader_hands_over_to_the_new_one() {
         var client = new TestClient(cluster, cluster.node(0));
-        cluster.node(2).broker().promote(TestCluster.GROUP, false, _ -> {});
+        cluster.node(2).broker().promote(TestCluster.SHARD, false, _ -> {});
         cluster.until(() -> cluster.node(2).leads(0));
         cluster.pass(Duration.ofSeconds(1));
 

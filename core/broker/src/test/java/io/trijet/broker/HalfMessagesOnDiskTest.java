@@ -189,7 +189,7 @@ class HalfMessagesOnDiskTest {
         assertThat(cluster.node(1).shard().replication().start()).isPositive();
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(3));
-        cluster.node(1).broker().promote(TestCluster.GROUP, true, _ -> {});
+        cluster.node(1).broker().promote(TestCluster.SHARD, true, _ -> {});
         cluster.until(() -> cluster.node(1).leads(0));
 
         assertThat(commit(client(1), decided)).isZero();
@@ -198,7 +198,7 @@ class HalfMessagesOnDiskTest {
     }
 
     @Test
-    void a_decision_that_finds_the_disk_full_is_refused_and_may_come_again() {
+    void a_decision_that_finds_the_disk_full_is_rejected_and_may_come_again() {
         cluster.start();
         var client = client(0);
         var sent = sendHalf(client, "half");

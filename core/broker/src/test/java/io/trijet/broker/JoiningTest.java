@@ -156,7 +156,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_node_that_an_operator_removed_is_told_so() {
+    void a_node_that_an_operator_removed_is_notified() {
         start(3);
         var first = ask(3);
         cluster.until(() -> voters(0).contains("n3"));
@@ -176,7 +176,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_node_that_asks_with_too_small_a_disk_is_told_so_and_not_taken() {
+    void a_node_that_asks_with_too_small_a_disk_is_notified_and_not_taken() {
         startWithTwoMegabytes();
         var small = start(3, Optional.of(address(3)), 2_000_000);
         cluster.pass(Duration.ofSeconds(5));
@@ -185,7 +185,7 @@ final class JoiningTest {
     }
 
     @Test
-    void a_node_that_waits_for_an_operator_does_not_join_and_is_refused_if_its_disk_is_too_small() {
+    void a_node_that_waits_for_an_operator_does_not_join_and_is_rejected_if_its_disk_is_too_small() {
         startWithTwoMegabytes();
         start(3, Optional.empty(), 2_000_000);
         start(4, Optional.empty(), 3_000_000);

@@ -45,7 +45,7 @@ final class LeaderClockTest {
 
     /// As among nodes of version 0.1.0.
     @Test
-    void it_serves_all_the_same_if_nobody_tells() {
+    void it_serves_all_the_same_if_nobody_reports() {
         elect();
         assertThat(wrong.view().serving()).isFalse();
         sendOne();

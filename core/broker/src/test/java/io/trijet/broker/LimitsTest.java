@@ -176,7 +176,7 @@ class LimitsTest {
 
     private static Frame lock(TestClient client, int... queueIds) {
         var queues = Arrays.stream(queueIds)
-                .mapToObj(id -> new MessageQueue("T", TestCluster.GROUP, id))
+                .mapToObj(id -> new MessageQueue("T", TestCluster.SHARD, id))
                 .toList();
         var body = new QueueLockRequest("g", "c", queues).encode();
         return client.ask(RequestCode.LOCK_BATCH_MQ, Fields.NONE, body);
@@ -194,7 +194,7 @@ class LimitsTest {
     }
 
     @Test
-    void a_change_that_no_record_holds_is_refused_and_the_node_goes_on() {
+    void a_change_that_no_record_holds_is_rejected_and_the_node_goes_on() {
         var roomy = new TestCluster(ReplicationMode.SINGLE, 1);
         roomy.start();
         var client = new TestClient(roomy, roomy.node(0));

@@ -53,8 +53,8 @@ final class NewShardsTest {
                 .add("topicFilterType", "SINGLE_TAG")
                 .add("attributes", attributes)
                 .build();
-        for (int group = 0; group < 3; group++)
-            assertThat(new TestClient(cluster, cluster.node(0), group)
+        for (int shard = 0; shard < 3; shard++)
+            assertThat(new TestClient(cluster, cluster.node(0), shard)
                             .ask(RequestCode.UPDATE_AND_CREATE_TOPIC, fields)
                             .code())
                     .isZero();
@@ -142,7 +142,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void a_name_that_cannot_be_is_refused_with_the_reason() {
+    void a_name_that_cannot_be_is_rejected_with_the_reason() {
         assertThat(rejection("broker-b").orElseThrow()).contains("broker name broker-b already exists");
         assertThat(rejection("broker=d").orElseThrow()).contains("other than space, comma and =");
         assertThat(rejection(NEW)).isEmpty();
@@ -150,7 +150,7 @@ final class NewShardsTest {
     }
 
     @Test
-    void each_node_tells_the_others_the_address_of_the_new_one() {
+    void each_node_sends_the_others_the_address_of_the_new_one() {
         assertThat(rejection(NEW)).isEmpty();
         cluster.until(() -> has(0, Stage.READABLE));
         for (var node : cluster.nodes)
@@ -160,7 +160,7 @@ final class NewShardsTest {
 
     /// Else clients of that node would forget the queues there.
     @Test
-    void a_node_that_was_away_meanwhile_tells_no_routes_until_it_has_opened_it() {
+    void a_node_that_was_away_meanwhile_reports_no_routes_until_it_has_opened_it() {
         var away = cluster.node(2);
         away.kill();
         cluster.pass(Duration.ofSeconds(5));

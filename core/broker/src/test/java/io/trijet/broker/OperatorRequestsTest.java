@@ -41,7 +41,7 @@ class OperatorRequestsTest {
                 .requests()
                 .askMember(
                         new NodeId("n" + member),
-                        TestCluster.GROUP,
+                        TestCluster.SHARD,
                         RequestCode.GET_BROKER_RUNTIME_INFO,
                         Fields.NONE,
                         heard::add);
@@ -61,7 +61,7 @@ class OperatorRequestsTest {
     void nobody_answers_for_a_member_that_is_away() {
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(1));
-        cluster.node(1).broker().promote(TestCluster.GROUP, true, _ -> {});
+        cluster.node(1).broker().promote(TestCluster.SHARD, true, _ -> {});
         cluster.until(() -> cluster.node(1).leads(0));
 
         assertThat(runtimeInfo(1, 0)).isEmpty();
@@ -72,7 +72,7 @@ class OperatorRequestsTest {
         var read = new ArrayList<QueuePage>();
         cluster.node(node)
                 .broker()
-                .queuePage(TestCluster.GROUP, new QueuePage.Wanted(QUEUE, start, isBackwards, count), read::add);
+                .queuePage(TestCluster.SHARD, new QueuePage.Wanted(QUEUE, start, isBackwards, count), read::add);
         cluster.until(() -> !read.isEmpty());
         return read.getFirst();
     }

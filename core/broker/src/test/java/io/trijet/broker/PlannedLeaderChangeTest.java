@@ -172,7 +172,7 @@ final class PlannedLeaderChangeTest {
             passSomeTime();
             var outcomes = new ArrayList<Object>();
             var next = follower();
-            leader().broker().transfer(TestCluster.GROUP, next.config.self(), outcomes::add);
+            leader().broker().transfer(TestCluster.SHARD, next.config.self(), outcomes::add);
             cluster.until(() -> !outcomes.isEmpty());
             assertThat(leader()).isSameAs(next);
         }
@@ -231,7 +231,7 @@ final class PlannedLeaderChangeTest {
         commitCount = halves.size();
         cluster.pass(Duration.ofMillis(10));
 
-        leader.broker().transfer(TestCluster.GROUP, next.config.self(), _ -> {});
+        leader.broker().transfer(TestCluster.SHARD, next.config.self(), _ -> {});
 
         assertEverythingIsStoredOnce();
     }
@@ -243,7 +243,7 @@ final class PlannedLeaderChangeTest {
         var client = new TestClient(cluster, leader);
         var half = client.await(sendHalf(client));
         cluster.nodes.forEach(node -> node.machine.disk().fsyncTakes(100 * MILLI, 100 * MILLI));
-        leader.broker().transfer(TestCluster.GROUP, follower().config.self(), _ -> {});
+        leader.broker().transfer(TestCluster.SHARD, follower().config.self(), _ -> {});
 
         commit(client, half);
         commitCount++;

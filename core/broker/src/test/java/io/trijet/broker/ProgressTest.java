@@ -44,7 +44,7 @@ final class ProgressTest {
 
     @ParameterizedTest
     @ValueSource(ints = {RequestCode.QUERY_CONSUMER_OFFSET, RequestCode.GET_CONSUME_STATS})
-    void progress_is_told_when_it_is_safe_and_not_before(int request) {
+    void progress_is_reported_when_it_is_safe_and_not_before(int request) {
         var client = client(UnaryOperator.identity());
         assertThat(client.ask(RequestCode.UPDATE_CONSUMER_OFFSET, PROGRESS).code())
                 .isZero();

@@ -158,7 +158,7 @@ final class QuotasTest {
     }
 
     @Test
-    void who_does_not_wait_is_refused_with_the_quotas_name_and_counted() {
+    void who_does_not_wait_is_rejected_with_the_quotas_name_and_counted() {
         set("user:*", Map.of(QuotaKind.MESSAGES_IN.key(), "10/s"));
         set("user:bob", Map.of(QuotaKind.MESSAGES_IN.key(), "unlimited"));
         var ann = new Producer("ann", 10);

@@ -61,7 +61,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void without_a_leader_a_follower_refuses_sends_and_says_what_to_do() {
+    void without_a_leader_a_follower_rejects_sends_and_says_what_to_do() {
         started();
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(2));
@@ -74,7 +74,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_node_that_cannot_hear_the_leader_routes_clients_to_it_as_long_as_another_node_hears_it() {
+    void a_node_that_cannot_receive_from_the_leader_routes_clients_to_it_as_long_as_another_node_receives_from_it() {
         started().sendMessage("T", "hello");
         settle(1);
         var client = new TestClient(cluster, cluster.node(1));
@@ -105,7 +105,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void without_a_replica_a_send_is_stored_told_so_at_once_and_safe_when_a_replica_is_back() {
+    void without_a_replica_a_send_is_stored_reported_at_once_and_safe_when_a_replica_is_back() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.node(1).kill();
@@ -132,7 +132,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void a_replica_that_does_not_confirm_in_time_is_told_as_its_timeout() {
+    void a_replica_that_does_not_confirm_in_time_is_reported_as_its_timeout() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.network.cutOneWay(new NodeId("n1"), new NodeId("n0"));
@@ -189,7 +189,7 @@ class ReplicatedBrokerTest {
     }
 
     @Test
-    void what_a_follower_has_and_never_heard_to_be_safe_is_told_to_tools_only_while_nobody_leads() {
+    void what_a_follower_has_and_never_known_to_be_safe_is_reported_to_tools_only_while_nobody_leads() {
         var client = started();
         client.sendMessage("T", "served");
         settle(1, 2);
@@ -212,7 +212,7 @@ class ReplicatedBrokerTest {
 
     private UnservedMessages unserved(int node) {
         var seen = new ArrayList<UnservedMessages>();
-        cluster.node(node).broker().unserved(TestCluster.GROUP, 0, seen::add);
+        cluster.node(node).broker().unserved(TestCluster.SHARD, 0, seen::add);
         cluster.until(() -> !seen.isEmpty());
         return seen.getFirst();
     }
@@ -248,7 +248,7 @@ class ReplicatedBrokerTest {
 
     /// What lies between the mark of the safe end and the log's end is indexed in steps.
     @Test
-    void a_leader_that_starts_again_tells_no_lower_end_of_a_queue_than_before() {
+    void a_leader_that_starts_again_reports_no_lower_end_of_a_queue_than_before() {
         var client = started();
         var body = "x".repeat(100_000);
         for (int i = 0; i < 12; i++) client.sendMessage("T", body);
@@ -443,7 +443,7 @@ class ReplicatedBrokerTest {
 
     private PromoteOutcome promote(int number, boolean acceptDataLoss) {
         var outcome = new ArrayList<PromoteOutcome>();
-        cluster.node(number).broker().promote(TestCluster.GROUP, acceptDataLoss, outcome::add);
+        cluster.node(number).broker().promote(TestCluster.SHARD, acceptDataLoss, outcome::add);
         cluster.until(() -> !outcome.isEmpty());
         return outcome.getFirst();
     }

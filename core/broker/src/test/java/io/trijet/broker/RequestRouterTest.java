@@ -129,7 +129,7 @@ class RequestRouterTest {
     }
 
     @Test
-    void a_topic_that_cannot_be_made_is_refused_and_nothing_is_stored() {
+    void a_topic_that_cannot_be_made_is_rejected_and_nothing_is_stored() {
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(2));
         var client = client(1);

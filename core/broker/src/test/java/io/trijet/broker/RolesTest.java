@@ -114,7 +114,7 @@ final class RolesTest {
     }
 
     @Test
-    void what_cannot_be_is_refused_with_the_reason() {
+    void what_cannot_be_is_rejected_with_the_reason() {
         assertThat(give("developers").remark()).contains("role developers does not exist");
         assertThat(put(cluster, "Role:a,b", "Topic:dev-*", "Allow").remark()).contains("printable ASCII characters");
         var others = ask(

@@ -163,7 +163,7 @@ final class SecretRotationTest {
     }
 
     @Test
-    void every_node_tells_which_secret_clients_of_any_node_used_last() {
+    void every_node_reports_which_secret_clients_of_any_node_used_last() {
         assertDone(rotate(NEW));
         cluster.pass(Duration.ofSeconds(2));
         var before = account().rotation().orElseThrow();

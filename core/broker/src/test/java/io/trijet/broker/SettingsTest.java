@@ -143,7 +143,7 @@ final class SettingsTest {
     }
 
     @Test
-    void what_is_no_setting_is_refused() {
+    void what_is_no_setting_is_rejected() {
         cluster.start();
         assertThat(change(client(0), "team:ann", Map.of()).remark()).contains("'team:ann'", "user:NAME");
         assertThat(change(client(0), "node:*", Map.of()).remark()).contains("'node:*'");

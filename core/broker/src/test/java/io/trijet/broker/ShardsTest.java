@@ -22,7 +22,7 @@ class ShardsTest {
     private final TestCluster cluster = new TestCluster(ReplicationMode.SYNC, 3, NAMES, UnaryOperator.identity());
 
     @Test
-    void each_node_leads_the_group_of_its_number_and_follows_the_others() {
+    void each_node_leads_the_shard_of_its_number_and_follows_the_others() {
         cluster.start();
 
         for (int node = 0; node < 3; node++) {
@@ -35,7 +35,7 @@ class ShardsTest {
     }
 
     @Test
-    void one_group_is_promoted_and_the_others_stay_where_they_are() {
+    void one_shard_is_promoted_and_the_others_stay_where_they_are() {
         cluster.start();
         var outcomes = new ArrayList<PromoteOutcome>();
 
@@ -52,7 +52,7 @@ class ShardsTest {
     }
 
     @Test
-    void a_node_has_drained_when_all_its_groups_have() {
+    void a_node_has_drained_when_all_its_shards_have() {
         cluster.start();
         var drained = new ArrayList<Boolean>();
 
@@ -67,7 +67,7 @@ class ShardsTest {
     /// Found by the simulator: whoever had more to read at its start than one step takes, and heard nothing new
     /// after that, never said that it knows the topics, and its other groups turned every client away.
     @Test
-    void a_node_that_returns_to_an_idle_cluster_serves_all_its_groups_however_much_it_has_to_read() {
+    void a_node_that_returns_to_an_idle_cluster_serves_all_its_shards_however_much_it_has_to_read() {
         cluster.start();
         var client = new TestClient(cluster, cluster.node(0));
         var body = "x".repeat(200_000);
@@ -82,13 +82,13 @@ class ShardsTest {
     }
 
     @Test
-    void data_of_other_groups_is_refused() {
+    void data_of_other_shards_is_rejected() {
         var node = cluster.node(0);
         var environment = node.machine.start();
         var config = withShards(node.config, List.of("broker-a", "broker-c"));
 
         node.machine
-                .lane(TestCluster.GROUP)
+                .lane(TestCluster.SHARD)
                 .run(() -> assertThatThrownBy(() -> new BrokerNode(config, environment))
                         .hasMessageContaining("formatted for groups broker-a,broker-b,broker-c")
                         .hasMessageContaining("configured for broker-a,broker-c"));
@@ -96,7 +96,7 @@ class ShardsTest {
 
     /// Alone it would be a majority.
     @Test
-    void a_configuration_with_other_members_than_the_initial_members_is_refused() {
+    void a_configuration_with_other_members_than_the_initial_members_is_rejected() {
         var node = cluster.node(0);
         var of = node.config;
         for (var members : List.of(of.members().subList(0, 1), of.members().subList(0, 2))) {
@@ -105,7 +105,7 @@ class ShardsTest {
             var environment = node.machine.start();
 
             node.machine
-                    .lane(TestCluster.GROUP)
+                    .lane(TestCluster.SHARD)
                     .run(() -> assertThatThrownBy(() -> new BrokerNode(config, environment))
                             .hasMessageContaining("belongs to a cluster of [n0, n1, n2]")
                             .hasMessageContaining("configured for [n0"));
@@ -114,7 +114,7 @@ class ShardsTest {
     }
 
     @Test
-    void the_number_and_the_names_of_groups_are_bounded() {
+    void the_number_and_the_names_of_shards_are_bounded() {
         var config = cluster.node(0).config;
         var max = names(NodeConfig.MAX_SHARDS);
 

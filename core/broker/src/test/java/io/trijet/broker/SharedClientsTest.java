@@ -175,7 +175,7 @@ class SharedClientsTest {
 
     /// On an empty list the client would give up what it has.
     @Test
-    void a_client_whose_heartbeat_has_not_come_is_told_no_assignment() {
+    void a_client_whose_heartbeat_has_not_come_gets_no_assignment() {
         consumer(1, "c1");
         cluster.pass(Duration.ofMillis(100));
 

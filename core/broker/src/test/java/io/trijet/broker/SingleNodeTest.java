@@ -204,7 +204,7 @@ class SingleNodeTest {
         var stats = TopicStats.fromJson(Json.read(client.ask(RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", "T"))
                 .body()));
         assertThat(stats.queues()).hasSize(3);
-        var range = stats.queues().get(new MessageQueue("T", TestCluster.GROUP, 1));
+        var range = stats.queues().get(new MessageQueue("T", TestCluster.SHARD, 1));
         assertThat(range).isNotNull().satisfies(found -> {
             assertThat(found.maxOffset()).isEqualTo(3);
             assertThat(found.lastUpdateTimestamp()).isPositive();
@@ -218,7 +218,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void an_unknown_request_and_a_wrong_one_are_refused_and_harm_nobody() {
+    void an_unknown_request_and_a_wrong_one_are_rejected_and_harm_nobody() {
         var client = started();
 
         assertThat(client.ask(999, Fields.NONE).code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
@@ -267,7 +267,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void more_sends_than_may_wait_are_refused_as_busy_before_they_are_stored() {
+    void more_sends_than_may_wait_are_rejected_as_busy_before_they_are_stored() {
         var small = new TestCluster(
                 ReplicationMode.SINGLE,
                 1,
@@ -286,7 +286,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_disk_that_does_not_confirm_in_time_is_told_as_its_timeout() {
+    void a_disk_that_does_not_confirm_in_time_is_reported_as_its_timeout() {
         var client = started();
         client.sendMessage("T", "before");
         cluster.node(0).machine.disk().fsyncTakes(4_000_000_000L, 4_000_000_000L);
@@ -366,7 +366,7 @@ class SingleNodeTest {
             for (var directory : node.machine.disk().tree()) for (var name : directory.names()) directory.delete(name);
             node.machine.disk().faults().failWrites(name -> name.endsWith(file), 1);
             var environment = node.machine.start();
-            node.machine.lane(TestCluster.GROUP).run(() -> {
+            node.machine.lane(TestCluster.SHARD).run(() -> {
                 assertThatThrownBy(() -> BrokerNode.format(node.config, environment))
                         .hasMessageContaining("Input/output error");
                 assertThatCode(() -> BrokerNode.format(node.config, environment))
@@ -391,7 +391,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_full_lane_refuses_as_busy() {
+    void a_full_lane_rejects_as_busy() {
         cluster.node(0).machine.laneCapacity(2);
         cluster.start();
         var client =
@@ -407,7 +407,7 @@ class SingleNodeTest {
     }
 
     @Test
-    void a_full_disk_refuses_sends_with_a_sentence() {
+    void a_full_disk_rejects_sends_with_a_sentence() {
         var client = started();
         var disk = cluster.node(0).machine.disk();
         disk.capacity(100 << 20);
@@ -430,7 +430,7 @@ class SingleNodeTest {
 
     /// Before anybody looks how full the disk is: what is filled ahead of the log takes some, and then no more.
     @Test
-    void a_disk_that_fills_at_once_refuses_what_it_has_no_room_for_and_takes_it_again_once_it_has() {
+    void a_disk_that_fills_at_once_rejects_what_it_has_no_room_for_and_takes_it_again_once_it_has() {
         var client = started();
         client.sendMessage("T", "hello");
         var disk = cluster.node(0).machine.disk();
@@ -475,7 +475,7 @@ class SingleNodeTest {
 
     private LogChecksum checksum(long from, long to) {
         var caller = new WaitingCaller();
-        cluster.node(0).broker().checksum(TestCluster.GROUP, from, to, caller);
+        cluster.node(0).broker().checksum(TestCluster.SHARD, from, to, caller);
         cluster.until(() -> caller.answer().isPresent());
         return caller.answer().orElseThrow();
     }

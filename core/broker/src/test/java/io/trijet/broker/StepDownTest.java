@@ -41,7 +41,7 @@ final class StepDownTest {
     }
 
     private void handOver(TestCluster cluster) {
-        cluster.node(1).broker().promote(TestCluster.GROUP, true, _ -> {});
+        cluster.node(1).broker().promote(TestCluster.SHARD, true, _ -> {});
         cluster.until(() -> !cluster.node(0).leads(0));
     }
 
@@ -84,7 +84,7 @@ final class StepDownTest {
     }
 
     @Test
-    void it_waits_no_longer_than_it_was_told_and_goes_on_if_nobody_took_over() {
+    void it_waits_no_longer_than_configured_and_goes_on_if_nobody_took_over() {
         var cluster = started(ReplicationMode.RAFT);
         long began = cluster.world.nanos();
         stepDown(cluster, 0, Duration.ofSeconds(5));

@@ -55,7 +55,7 @@ final class TestClient implements SimulatedConnection.Client {
 
     /// At the client address of the group with this number.
     TestClient(TestCluster cluster, TestCluster.Node node, int shard) {
-        this(cluster, node, node.machine.lane(TestCluster.GROUP), shard);
+        this(cluster, node, node.machine.lane(TestCluster.SHARD), shard);
     }
 
     /// A client whose connection belongs to another lane than its group's.

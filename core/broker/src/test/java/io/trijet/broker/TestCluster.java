@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Broker nodes on simulated machines, formatted as one cluster. Time passes only in `until` and `pass`.
 final class TestCluster {
-    static final String GROUP = "broker-a";
+    static final String SHARD = "broker-a";
     private static final long LIMIT = Duration.ofSeconds(30).toNanos();
 
     final World world;
@@ -80,7 +80,7 @@ final class TestCluster {
         void open() {
             var environment = surroundings.apply(machine.start());
             config = withFirstSettings(config);
-            machine.lane(GROUP).run(() -> {
+            machine.lane(SHARD).run(() -> {
                 try {
                     broker = new BrokerNode(config, environment, opener);
                 } catch (IOException e) {
@@ -150,7 +150,7 @@ final class TestCluster {
     }
 
     TestCluster(ReplicationMode mode, int count, UnaryOperator<NodeConfig.Settings> change) {
-        this(mode, count, List.of(GROUP), change);
+        this(mode, count, List.of(SHARD), change);
     }
 
     /// Group number i is led by node i at first, counted round. Each has a client address of its own on each
@@ -226,7 +226,7 @@ final class TestCluster {
         var directoryIds = new TreeMap<NodeId, String>();
         for (var node : nodes) {
             var environment = node.machine.start();
-            node.machine.lane(GROUP).run(() -> {
+            node.machine.lane(SHARD).run(() -> {
                 try {
                     directoryIds.put(node.config.self(), BrokerNode.format(node.config, environment));
                 } catch (IOException e) {

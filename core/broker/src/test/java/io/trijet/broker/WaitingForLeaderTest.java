@@ -46,7 +46,7 @@ class WaitingForLeaderTest {
     }
 
     private void promote(int node) {
-        cluster.node(node).broker().promote(TestCluster.GROUP, true, _ -> {});
+        cluster.node(node).broker().promote(TestCluster.SHARD, true, _ -> {});
     }
 
     private long stored(int node) {
@@ -147,7 +147,7 @@ class WaitingForLeaderTest {
     }
 
     @Test
-    void a_question_for_a_route_waits_only_a_moment_if_another_node_hears_the_leader() {
+    void a_question_for_a_route_waits_only_a_moment_if_another_node_receives_from_the_leader() {
         cluster.network.cut(new NodeId("n0"), new NodeId("n1"));
         cluster.until(() -> cluster.node(1).shard().replication().leader().isEmpty());
         var client = client(1);
@@ -260,7 +260,7 @@ class WaitingForLeaderTest {
         var client = client(0);
         int before = client.sendMessage("T", 0, "before", MessageProperties.NONE);
         cluster.until(() -> client.isAnswered(before));
-        cluster.node(0).broker().transfer(TestCluster.GROUP, new NodeId("n1"), _ -> {});
+        cluster.node(0).broker().transfer(TestCluster.SHARD, new NodeId("n1"), _ -> {});
         cluster.pass(Duration.ofMillis(50));
         long end = cluster.node(0).shard().replication().end();
         int number = client.sendMessage("T", 0, "waits", MessageProperties.NONE);
@@ -277,7 +277,7 @@ class WaitingForLeaderTest {
 
     @Test
     void what_waits_at_a_leader_that_hands_over_is_taken_to_the_next_by_who_brought_it() {
-        cluster.node(0).broker().transfer(TestCluster.GROUP, new NodeId("n2"), _ -> {});
+        cluster.node(0).broker().transfer(TestCluster.SHARD, new NodeId("n2"), _ -> {});
         cluster.pass(Duration.ofMillis(50));
         var client = client(1);
         int number = client.sendMessage("T", 0, "waits", MessageProperties.NONE);

@@ -53,7 +53,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void a_hard_state_older_than_the_log_is_refused() {
+    void a_hard_state_older_than_the_log_is_rejected() {
         assertThatThrownBy(() -> new Consensus(
                         CONFIG,
                         0,
@@ -114,7 +114,7 @@ final class ConsensusTest {
     }
 
     @Test
-    void as_many_reads_wait_as_the_limit_says_and_one_more_is_refused() {
+    void as_many_reads_wait_as_the_limit_says_and_one_more_is_rejected() {
         var leader = member(0, 3, true);
         leader.step(0, new Event.Eligible(true));
         leader.step(leader.deadlineNanos(), new Event.DeadlinePassed());

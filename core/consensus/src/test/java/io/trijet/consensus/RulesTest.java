@@ -147,7 +147,7 @@ final class RulesTest {
     }
 
     @Test
-    void limits_that_make_no_sense_are_refused() {
+    void limits_that_make_no_sense_are_rejected() {
         assertThatThrownBy(() -> new PreferredLeader.Limits(-1, 0, 0))
                 .hasMessage("maxBehindBytes must not be negative, was -1");
         assertThatThrownBy(() -> new PreferredLeader.Limits(0, -1, 0))
@@ -163,7 +163,7 @@ final class RulesTest {
     }
 
     @Test
-    void waits_that_make_no_sense_are_refused() {
+    void waits_that_make_no_sense_are_rejected() {
         assertThatThrownBy(() -> config(new Range(600, 899), 300, 300, 100, 600, 1))
                 .hasMessage(
                         "the maximum election timeout must be at least 1.5 times the minimum of 600 ns, was 899 ns");

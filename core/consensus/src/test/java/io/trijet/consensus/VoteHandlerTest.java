@@ -139,7 +139,7 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void whoever_hears_its_leader_does_not_even_learn_the_term_of_one_that_asks_for_votes() {
+    void whoever_receives_from_its_leader_does_not_even_learn_the_term_of_one_that_asks_for_votes() {
         mayVote();
         step(new Event.LeaderSeen(1, 1));
         nowNanos = 599 * MILLIS;

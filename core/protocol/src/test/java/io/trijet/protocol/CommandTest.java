@@ -151,7 +151,7 @@ final class CommandTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void offsets_are_asked_and_told(SerializeType type) throws Exception {
+    void offsets_are_asked_and_reported(SerializeType type) throws Exception {
         var query = new QueryConsumerOffsetRequestHeader();
         query.setConsumerGroup("cg");
         query.setTopic("T");
@@ -275,7 +275,7 @@ final class CommandTest {
     }
 
     @Test
-    void a_body_that_is_no_json_refuses_the_request_with_a_sentence() {
+    void a_body_that_is_no_json_rejects_the_request_with_a_sentence() {
         assertThatThrownBy(() -> read(frame(34, Fields.NONE)))
                 .isInstanceOf(InvalidRequestException.class)
                 .hasMessageContaining("request 34");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FrameHeadTest {
     @ParameterizedTest
     @EnumSource(HeaderEncoding.class)
-    void a_frame_with_very_large_properties_tells_who_sent_it(HeaderEncoding encoding) {
+    void a_frame_with_very_large_properties_reports_who_sent_it(HeaderEncoding encoding) {
         for (int bytes : new int[] {Limits.DEFAULT.headerBytes(), 5 << 20}) {
             var frame = frame(encoding, Fields.of("i", "key\u0001" + "x".repeat(bytes)), Frame.ONE_WAY);
             assertRejected(frame);
@@ -30,7 +30,7 @@ final class FrameHeadTest {
 
     @ParameterizedTest
     @EnumSource(HeaderEncoding.class)
-    void a_frame_with_too_many_fields_tells_who_sent_it(HeaderEncoding encoding) {
+    void a_frame_with_too_many_fields_reports_who_sent_it(HeaderEncoding encoding) {
         var fields = Fields.builder();
         for (int i = 0; i <= Limits.DEFAULT.headerFields(); i++) fields.add("f" + i, i);
         var frame = frame(encoding, fields.build(), 0);
@@ -45,7 +45,7 @@ final class FrameHeadTest {
                 "{\"code\":310,\"extFields\":{\"a\":\"\\q\"},\"opaque\":7}",
                 "{\"remark\":\"\\uzzzz\",\"opaque\":7,\"code\":310}"
             })
-    void a_header_with_a_wrong_field_tells_who_sent_it(String header) {
+    void a_header_with_a_wrong_field_reports_who_sent_it(String header) {
         var frame = Frames.json(header);
         assertRejected(frame);
         assertThat(FrameHead.read(frame).orElseThrow().opaque()).isEqualTo(7);
@@ -77,7 +77,7 @@ final class FrameHeadTest {
     }
 
     @Test
-    void a_message_is_refused_as_illegal_and_anything_else_as_wrong() {
+    void a_message_is_rejected_as_illegal_and_anything_else_as_wrong() {
         var send = new Frame(
                 HeaderEncoding.JSON,
                 RequestCode.SEND_MESSAGE_V2,

@@ -112,7 +112,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void a_follower_is_told_at_once_what_is_safe_when_nothing_else_is_under_way() {
+    void a_follower_is_notified_at_once_what_is_safe_when_nothing_else_is_under_way() {
         var cluster = ReplicatedShard.running(13, ReplicationMode.SYNC, 2);
         for (int i = 0; i < 20; i++) {
             cluster.sendSafely(0, 1);
@@ -143,7 +143,7 @@ final class AcknowledgementTest {
     }
 
     @Test
-    void with_an_unflushed_log_written_counts_and_is_forced_now_and_then() {
+    void with_an_unflushed_log_written_counts_and_is_fsynced_now_and_then() {
         var cluster = new ReplicatedShard(8, ReplicationMode.SYNC, 2, FlushMode.ASYNC);
         cluster.startAll();
         cluster.awaitInSync(0);

@@ -49,7 +49,7 @@ final class PromotionTest {
 
     /// Soak seed 2208.
     @Test
-    void a_former_leader_alone_is_refused_since_the_others_may_have_gone_on_without_it() {
+    void a_former_leader_alone_is_rejected_since_the_others_may_have_gone_on_without_it() {
         var cluster = ReplicatedShard.running(12, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 3);
         cluster.member(0).node.kill();
@@ -69,7 +69,7 @@ final class PromotionTest {
     }
 
     @Test
-    void sync_refuses_while_two_members_are_missing_and_nothing_changes() {
+    void sync_rejects_while_two_members_are_missing_and_nothing_changes() {
         var cluster = ReplicatedShard.running(3, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 2);
         cluster.awaitInSync(0);
@@ -314,7 +314,7 @@ final class PromotionTest {
     }
 
     @Test
-    void a_promotion_that_is_repeated_is_refused_while_the_first_is_under_way() {
+    void a_promotion_that_is_repeated_is_rejected_while_the_first_is_under_way() {
         var cluster = ReplicatedShard.running(15, ReplicationMode.SYNC, 3);
         cluster.member(0).node.pause();
         cluster.member(1).promote(false);

@@ -281,7 +281,7 @@ final class RaftFaultsTest {
     }
 
     @Test
-    void a_member_without_a_byte_left_hears_who_votes_and_stays() {
+    void a_member_without_a_byte_left_learns_who_votes_and_stays() {
         var cluster = ReplicatedShard.running(30, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 10);
         var full = cluster.member(1);

@@ -48,7 +48,7 @@ final class RaftTest {
     }
 
     @Test
-    void members_tell_step_by_step_how_the_lead_went_over() {
+    void members_report_step_by_step_how_the_lead_went_over() {
         var cluster = ReplicatedShard.running(3, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 5);
         cluster.member(0).node.kill();
@@ -182,7 +182,7 @@ final class RaftTest {
     }
 
     @Test
-    void who_wants_what_is_under_way_or_done_hears_how_it_ended() {
+    void who_wants_what_is_under_way_or_done_learns_how_it_ended() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.RAFT, 3);
         var first = cluster.member(0).transfer(cluster.member(2).id());
         var second = cluster.member(0).transfer(cluster.member(2).id());
@@ -341,7 +341,7 @@ final class RaftTest {
     }
 
     @Test
-    void only_a_leader_that_hears_a_majority_is_sure_that_it_leads() {
+    void only_a_leader_that_receives_from_a_majority_is_sure_that_it_leads() {
         var cluster = ReplicatedShard.running(13, ReplicationMode.RAFT, 3);
         var heard = new ArrayList<String>();
         ask(cluster, 0, heard);

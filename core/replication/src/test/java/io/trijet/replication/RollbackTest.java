@@ -41,7 +41,7 @@ final class RollbackTest {
     /// Its process goes on after the snapshot, so its run is the same: what gives it away is how far it had
     /// come.
     @Test
-    void a_volume_that_was_rolled_back_is_noticed_by_what_the_others_heard_since() throws IOException {
+    void a_volume_that_was_rolled_back_is_noticed_by_what_the_others_received_since() throws IOException {
         var cluster = ReplicatedShard.running(2, ReplicationMode.RAFT, 3);
         cluster.sendSafely(0, 5);
         var snapshot = DiskSnapshot.of(cluster.member(1).disk());

@@ -109,7 +109,7 @@ final class RulesTest {
     }
 
     @Test
-    void a_disk_is_stuck_once_nothing_was_forced_for_too_long_while_awake() {
+    void a_disk_is_stuck_once_nothing_was_fsynced_for_too_long_while_awake() {
         var watch = new DiskStallDetector(2_000, 100);
         assertThat(watch.isStuck(50, 0, 0)).isFalse();
         long now = 0;
@@ -122,7 +122,7 @@ final class RulesTest {
     }
 
     @Test
-    void a_membership_that_makes_no_sense_is_refused() {
+    void a_membership_that_makes_no_sense_is_rejected() {
         var n0 = new NodeId("n0");
         var n1 = new NodeId("n1");
         var none = new TreeMap<NodeId, String>();
@@ -139,7 +139,7 @@ final class RulesTest {
     }
 
     @Test
-    void limits_that_make_no_sense_are_refused() {
+    void limits_that_make_no_sense_are_rejected() {
         assertThatThrownBy(() -> new ReplicationConfig.Shipping(4095, 8192, 8192))
                 .hasMessage("chunk-bytes must be at least 4096, was 4095");
         assertThatThrownBy(() -> new ReplicationConfig.Shipping(4096, 4095, 8192))

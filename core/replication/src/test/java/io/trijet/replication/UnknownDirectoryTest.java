@@ -40,7 +40,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void a_member_of_another_cluster_is_refused() {
+    void a_member_of_another_cluster_is_rejected() {
         var cluster = withSilentN1(2);
         var other = cluster.member(1).node;
         var heard = listen(other);
@@ -62,7 +62,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void another_protocol_mode_name_or_number_is_refused() {
+    void another_protocol_mode_name_or_number_is_rejected() {
         var cluster = withSilentN1(3);
         var node = cluster.member(1).node;
         node.start();
@@ -182,7 +182,7 @@ final class UnknownDirectoryTest {
     }
 
     @Test
-    void a_cut_below_what_is_safe_is_refused_and_ends_the_member() {
+    void a_cut_below_what_is_safe_is_rejected_and_ends_the_member() {
         var cluster = ReplicatedShard.running(9, ReplicationMode.SYNC, 3);
         cluster.sendSafely(0, 3);
         cluster.awaitInSync(0);

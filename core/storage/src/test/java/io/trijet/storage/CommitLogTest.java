@@ -19,7 +19,7 @@ final class CommitLogTest {
     private final LogFixture fixture = new LogFixture(1);
 
     @Test
-    void nothing_is_in_the_file_before_it_is_written_and_nothing_persisted_before_it_is_forced() throws IOException {
+    void nothing_is_in_the_file_before_it_is_written_and_nothing_persisted_before_it_is_fsynced() throws IOException {
         var log = fixture.format();
         fixture.on(() -> LogFixture.append(log, 1, "one"));
         assertThat(log.end()).isEqualTo(40);
@@ -91,7 +91,7 @@ final class CommitLogTest {
 
     /// Seen from what a full disk still takes.
     @Test
-    void nothing_is_filled_ahead_while_forces_are_large_and_again_when_they_are_small() throws IOException {
+    void nothing_is_filled_ahead_while_fsyncs_are_large_and_again_when_they_are_small() throws IOException {
         var log = fixture.format();
         fixture.on(() -> LogFixture.append(log, 1, "small"));
         fixture.persist(log);
@@ -120,7 +120,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void the_largest_record_is_taken_and_a_larger_one_refused() throws IOException {
+    void the_largest_record_is_taken_and_a_larger_one_rejected() throws IOException {
         var log = fixture.format();
         fixture.on(() -> log.append(RecordKind.MESSAGES, 1, 2048 - 32, (_, _) -> {}));
         assertThatThrownBy(() -> fixture.on(() -> log.append(RecordKind.MESSAGES, 1, 2048 - 31, (_, _) -> {})))
@@ -130,7 +130,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void the_payload_is_told_its_position() throws IOException {
+    void the_payload_is_given_its_position() throws IOException {
         var log = fixture.format();
         var positions = new ArrayList<Long>();
         fixture.on(() -> {
@@ -168,7 +168,7 @@ final class CommitLogTest {
     }
 
     @Test
-    void a_copy_that_does_not_fit_here_is_refused_whole() throws IOException {
+    void a_copy_that_does_not_fit_here_is_rejected_whole() throws IOException {
         var log = fixture.format();
         fixture.on(() -> {
             for (int i = 0; i < 3; i++) LogFixture.append(log, 1, "0123456789");

@@ -43,7 +43,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void data_of_something_else_is_refused_with_a_sentence() throws IOException {
+    void data_of_something_else_is_rejected_with_a_sentence() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         rejected(
                 new DataDirectory.Identity("ffff", "n0", 1, "sync", 4096, List.of("a", "b")),
@@ -101,7 +101,7 @@ final class DataDirectoryTest {
 
     /// Found by fuzzing, which had the right checksum of a wrong text.
     @Test
-    void values_that_nobody_writes_are_refused_with_a_sentence() throws IOException {
+    void values_that_nobody_writes_are_rejected_with_a_sentence() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         var text = text();
         var body = text.substring(0, text.indexOf("checksum="));
@@ -127,12 +127,12 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void an_unformatted_directory_is_refused() {
+    void an_unformatted_directory_is_rejected() {
         assertThatThrownBy(() -> DataDirectory.take(disk, IDENTITY, "pid 1")).hasMessageContaining("not formatted");
     }
 
     @Test
-    void a_directory_in_use_is_refused() throws IOException {
+    void a_directory_in_use_is_rejected() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         disk.lockElsewhere(true);
         assertThatThrownBy(() -> DataDirectory.take(disk, IDENTITY, "pid 1"))
@@ -140,7 +140,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void a_damaged_file_and_another_format_are_told_apart() throws IOException {
+    void a_damaged_file_and_another_format_are_distinguished() throws IOException {
         DataDirectory.format(disk, IDENTITY);
         disk.rot(DataDirectory.VERSION, 25, 2);
         assertThatThrownBy(() -> DataDirectory.identity(disk))

@@ -95,7 +95,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void a_damaged_copy_leaves_the_other_and_two_are_told() throws IOException {
+    void a_damaged_copy_leaves_the_other_and_two_are_reported() throws IOException {
         var disk = disk();
         write(disk, "one", "two");
         for (int bit = 0; bit < STORED_BYTES * 8; bit++) {
@@ -142,7 +142,7 @@ final class DuplicatedValueTest {
     }
 
     @Test
-    void the_longest_value_is_taken_and_a_longer_one_refused() throws IOException {
+    void the_longest_value_is_taken_and_a_longer_one_rejected() throws IOException {
         var disk = disk();
         write(disk, "x".repeat(DuplicatedValue.MAX_BYTES));
         assertThat(read(disk)).hasSize(DuplicatedValue.MAX_BYTES);

@@ -96,7 +96,7 @@ final class DurableMarkTest {
     }
 
     @Test
-    void one_damaged_slot_is_ignored_and_counted_two_are_refused() throws IOException {
+    void one_damaged_slot_is_ignored_and_counted_two_are_rejected() throws IOException {
         var fixture = new LogFixture(1);
         var mark = open(fixture);
         fixture.on(() -> mark.setDurably(at(8)));

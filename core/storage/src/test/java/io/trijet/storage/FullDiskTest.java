@@ -102,7 +102,7 @@ final class FullDiskTest {
 
     /// What rots above the mark is taken for a torn tail: then a member would count without what it confirmed.
     @Test
-    void what_rots_behind_a_new_term_is_told_as_damage() throws IOException {
+    void what_rots_behind_a_new_term_is_reported_as_damage() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 5);
@@ -206,7 +206,7 @@ final class FullDiskTest {
 
     /// btrfs, ZFS: what is filled ahead is no room, and the mark cannot be written again.
     @Test
-    void where_changes_need_room_an_append_is_refused_before_it_is_begun() throws IOException {
+    void where_changes_need_room_an_append_is_rejected_before_it_is_begun() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().copyOnWrite();
         var log = fixture.format();

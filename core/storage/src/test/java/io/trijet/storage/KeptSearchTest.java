@@ -70,7 +70,7 @@ final class KeptSearchTest {
     }
 
     @Test
-    void damaged_keys_are_told_and_come_anew() throws IOException {
+    void damaged_keys_are_reported_and_come_anew() throws IOException {
         var other = new KeptFixture(2);
         for (var each : List.of(test, other)) {
             each.write(100);

@@ -30,7 +30,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_failed_force_of_the_log_is_told_once_and_never_tried_again() throws IOException {
+    void a_failed_fsync_of_the_log_is_reported_once_and_never_tried_again() throws IOException {
         for (int seed = 0; seed < 30; seed++) {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
@@ -54,7 +54,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_failed_force_of_the_durable_mark_stops_the_log() throws IOException {
+    void a_failed_fsync_of_the_durable_mark_stops_the_log() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fixture.root().faults().failFsyncs(name -> name.endsWith(DurableMark.NAME), 1);
@@ -143,7 +143,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void the_first_acknowledgement_in_a_new_segment_waits_for_the_force_of_the_old_one() throws IOException {
+    void the_first_acknowledgement_in_a_new_segment_waits_for_the_fsync_of_the_old_one() throws IOException {
         var fixture = new LogFixture(5);
         var log = fixture.format();
         fixture.appendAll(log, 1, 0, 18);
@@ -280,7 +280,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_force_from_before_a_cut_does_not_confirm_what_was_appended_after_it() throws IOException {
+    void an_fsync_from_before_a_cut_does_not_confirm_what_was_appended_after_it() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();
@@ -306,7 +306,7 @@ final class LogFaultsTest {
     }
 
     @Test
-    void a_force_that_fails_after_a_cut_still_stops_the_log_before_anything_is_confirmed() throws IOException {
+    void an_fsync_that_fails_after_a_cut_still_stops_the_log_before_anything_is_confirmed() throws IOException {
         var fixture = new LogFixture(1);
         fixture.root().fsyncTakes(10_000_000, 10_000_001);
         var log = fixture.format();

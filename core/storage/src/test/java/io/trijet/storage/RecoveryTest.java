@@ -96,7 +96,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void whole_records_above_the_mark_are_forced_anew_before_they_are_reported() throws IOException {
+    void whole_records_above_the_mark_are_fsynced_anew_before_they_are_reported() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fill(fixture, log, 3, 8);
@@ -110,7 +110,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void what_only_the_page_cache_had_after_a_failed_force_is_on_the_disk_or_not_reported() throws IOException {
+    void what_only_the_page_cache_had_after_a_failed_fsync_is_on_the_disk_or_not_reported() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             var fixture = new LogFixture(seed);
             var log = fixture.format();
@@ -164,7 +164,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_flipped_bit_below_the_mark_is_refused_with_file_position_and_remedy() throws IOException {
+    void a_flipped_bit_below_the_mark_is_rejected_with_file_position_and_remedy() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         var positions = fill(fixture, log, 12, 12);
@@ -262,7 +262,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void damage_that_nobody_can_repair_is_given_up_only_when_told() throws IOException {
+    void damage_that_nobody_can_repair_is_given_up_only_on_request() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         var positions = fill(fixture, log, 20, 20);
@@ -381,7 +381,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void another_segment_size_is_refused() throws IOException {
+    void another_segment_size_is_rejected() throws IOException {
         var fixture = new LogFixture(1);
         var log = fixture.format();
         fill(fixture, log, 60, 60);

@@ -265,7 +265,7 @@ final class ScrubTest {
     }
 
     @Test
-    void a_force_that_fails_while_repairing_stops_the_log() throws IOException {
+    void an_fsync_that_fails_while_repairing_stops_the_log() throws IOException {
         rot(positions.get(3) + 40);
         scrub();
         var corruptRange = log.corruptRanges().getFirst();

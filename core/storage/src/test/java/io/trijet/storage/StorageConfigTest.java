@@ -20,7 +20,7 @@ final class StorageConfigTest {
     }
 
     @Test
-    void each_limit_holds_at_the_limit_and_is_refused_past_it() {
+    void each_limit_holds_at_the_limit_and_is_rejected_past_it() {
         with(1024, 992, 512, 1024, 0);
         with(1L << 30, 64, 512, 0, 10_000);
         assertThatThrownBy(() -> with(512, 64, 512, 0, 0)).hasMessageContaining("segment-size");

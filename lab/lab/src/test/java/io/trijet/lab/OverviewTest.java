@@ -22,7 +22,7 @@ final class OverviewTest {
     }
 
     @Test
-    void of_several_groups_each_node_tells_what_it_leads() {
+    void of_several_shards_each_node_reports_what_it_leads() {
         var leaders = Map.of("broker-a", "n0", "broker-b", "n1", "broker-c", "n1");
         assertThat(OPEN.cluster(plan(ClusterMode.RAFT), Optional.empty(), leaders, 1.5))
                 .contains("up after 1.5 s")
@@ -32,14 +32,14 @@ final class OverviewTest {
     }
 
     @Test
-    void nobody_is_called_a_follower_while_a_group_has_no_leader_yet() {
+    void nobody_is_called_a_follower_while_a_shard_has_no_leader_yet() {
         assertThat(OPEN.cluster(plan(ClusterMode.RAFT), Optional.empty(), Map.of("broker-a", "n0"), 1))
                 .containsPattern("n0 +leads broker-a +127")
                 .containsPattern("n1 +\\? +127");
     }
 
     @Test
-    void of_one_group_there_is_a_leader_and_followers() {
+    void of_one_shard_there_is_a_leader_and_followers() {
         assertThat(OPEN.cluster(plan(ClusterMode.SYNC), Optional.empty(), Map.of("broker-a", "n0"), 1))
                 .containsPattern("n0 +leader +127")
                 .containsPattern("n1 +follower +127");
@@ -57,7 +57,7 @@ final class OverviewTest {
     }
 
     @Test
-    void with_users_it_tells_how_to_be_one() {
+    void with_users_it_explains_how_to_be_one() {
         var user = Optional.of(Path.of("/d/security/admin.yml"));
         var security = new ClusterSecurity(Path.of("/d/security"), user, Optional.empty());
         var secured = new Overview("http://localhost:8070", Optional.empty(), security);

@@ -62,14 +62,14 @@ final class ArchiveKeysTest {
     }
 
     @Test
-    void nobody_asks_the_network_who_this_machine_is_unless_told_to() throws Exception {
+    void nobody_asks_the_network_who_this_machine_is_unless_asked_to() throws Exception {
         var bucket = (ArchiveSettings.Bucket) settings("archive", "s3://audits").orElseThrow();
         assertThat(bucket.access()).isEqualTo(new Access.Environment(false));
         assertThat(bucket.prefix()).isEmpty();
     }
 
     @Test
-    void a_key_without_its_secret_is_refused() {
+    void a_key_without_its_secret_is_rejected() {
         assertThatThrownBy(() -> settings("archive", "s3://audits", "archive-access-key", "AKIA1"))
                 .hasMessageContaining("set both archive-access-key and archive-secret-file");
     }
@@ -126,7 +126,7 @@ final class ArchiveKeysTest {
                 "file://host/x",
                 "ftp://x"
             })
-    void other_places_are_refused_with_the_expected_form(String place) {
+    void other_places_are_rejected_with_the_expected_form(String place) {
         assertThatThrownBy(() -> settings("archive", place)).hasMessageContaining("expected s3://BUCKET/PREFIX");
     }
 }

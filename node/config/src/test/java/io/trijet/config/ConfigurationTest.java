@@ -114,7 +114,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void the_same_thing_said_twice_differently_is_refused() throws Exception {
+    void the_same_thing_said_twice_differently_is_rejected() throws Exception {
         assertThatThrownBy(() -> file("cluster", "a", "brokerClusterName", "b"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("both set cluster, keep only one");
@@ -129,14 +129,14 @@ class ConfigurationTest {
         "segmentsize, segment-size",
         "flushDiskTyp, flushDiskType",
     })
-    void an_unknown_key_is_refused_with_the_nearest_one(String typed, String meant) {
+    void an_unknown_key_is_rejected_with_the_nearest_one(String typed, String meant) {
         assertThatThrownBy(() -> file(typed, "x"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("file node.conf: unknown key '" + typed + "', did you mean '" + meant + "'?");
     }
 
     @Test
-    void a_key_like_no_other_is_refused_without_a_guess() {
+    void a_key_like_no_other_is_rejected_without_a_guess() {
         assertThatThrownBy(() -> file("warmMapedFileEnabled", "x"))
                 .hasMessage("file node.conf: unknown key 'warmMapedFileEnabled'");
     }
@@ -149,7 +149,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void all_problems_are_told_at_once() {
+    void all_problems_are_reported_at_once() {
         assertThatThrownBy(() -> file("mode", "fast", "retention", "soon", "max-connections", "many", "flsh", "sync"))
                 .hasMessageContaining("'fast' (mode): expected single, async, sync or raft")
                 .hasMessageContaining("'soon' (retention): expected a duration")
@@ -179,7 +179,7 @@ class ConfigurationTest {
 
     @ParameterizedTest
     @CsvSource({"''", "5", "-1s", "1 fortnight", "s", "1e3s", "99999999999999d"})
-    void what_is_no_duration_is_refused(String text) {
+    void what_is_no_duration_is_rejected(String text) {
         assertThatThrownBy(() -> Units.duration(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a duration such as");
@@ -215,7 +215,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void each_group_has_a_client_address_and_a_vip_channel() throws Exception {
+    void each_shard_has_a_client_address_and_a_vip_channel() throws Exception {
         var config = server("mode", "raft", "members", "n0@127.0.0.1:10912,n1@127.0.0.1:10922");
 
         assertThat(config.node().shardAddresses()).extracting(Address::port).containsExactly(10_911, 11_011, 11_111);
@@ -224,7 +224,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void ports_of_groups_are_chosen_with_one_key() throws Exception {
+    void ports_of_shards_are_chosen_with_one_key() throws Exception {
         var members = "n0@127.0.0.1:10912";
         var chosen = server("mode", "raft", "members", members, "group-ports", "21000, 22000", "vip-channel", "false");
         assertThat(clientPorts(chosen)).containsExactly("1 21000", "2 22000");
@@ -236,7 +236,7 @@ class ConfigurationTest {
     /// Clients that use the VIP channel go 2 ports below the one they are told, whoever listens there.
     @ParameterizedTest
     @CsvSource({"10913, 11111", "11011, 11013", "11013, 11011", "10919, 11111", "10923, 11111"})
-    void ports_of_groups_are_not_2_from_where_clients_reach_another_broker(int second, int third) {
+    void ports_of_shards_are_not_2_from_where_clients_reach_another_broker(int second, int third) {
         var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10922";
         var ports = second + "," + third;
         for (var vip : new String[] {"true", "false"})
@@ -330,14 +330,14 @@ class ConfigurationTest {
                 "max-message | 2GiB | max-message must be at most 2147483647 bytes",
                 "outbound-pause | 2GiB | outbound-pause must be at most 2147483647 bytes",
             })
-    void what_does_not_fit_together_is_refused_with_a_sentence(String key, String value, String sentence) {
+    void what_does_not_fit_together_is_rejected_with_a_sentence(String key, String value, String sentence) {
         assertThatThrownBy(() -> server(key, value))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(sentence);
     }
 
     @Test
-    void a_secret_that_others_can_read_or_that_is_short_is_refused(@TempDir Path directory) throws Exception {
+    void a_secret_that_others_can_read_or_that_is_short_is_rejected(@TempDir Path directory) throws Exception {
         var file = directory.resolve("secret");
         Files.writeString(file, "0123456789abcdef\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
@@ -352,14 +352,14 @@ class ConfigurationTest {
     }
 
     @Test
-    void a_missing_secret_is_told_with_how_to_make_one() {
+    void a_missing_secret_is_reported_with_how_to_make_one() {
         assertThatThrownBy(() -> server("secret-file", "/nowhere/secret"))
                 .hasMessageContaining(
                         "secret file /nowhere/secret does not exist: create it once with 'openssl rand -hex 32'");
     }
 
     @Test
-    void a_missing_file_is_told_by_name() {
+    void a_missing_file_is_reported_by_name() {
         assertThatThrownBy(() -> Configuration.load(Path.of("/nowhere/node.conf"), Map.of(), Map.of()))
                 .hasMessage("configuration file does not exist: /nowhere/node.conf");
     }

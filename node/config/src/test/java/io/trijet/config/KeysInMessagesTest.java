@@ -56,7 +56,7 @@ class KeysInMessagesTest {
 
     /// What the modules below refuse is told in the words of the configuration.
     @Test
-    void the_refusal_of_a_value_names_a_key() {
+    void the_rejection_of_a_value_names_a_key() {
         var unnamed = new ArrayList<String>();
         int rejected = 0;
         for (var key : Keys.all()) {

@@ -69,7 +69,7 @@ final class LiveKeysTest {
     }
 
     @Test
-    void what_the_file_refuses_is_refused_in_its_words() {
+    void what_the_file_rejects_is_rejected_in_its_words() {
         assertThatThrownBy(() -> file(Map.of("retention", "long"))).hasMessageContaining("(retention): expected");
         assertThatThrownBy(() -> LiveKeys.values(Map.of("retention", "long", "max-topics", "many", "retentoin", "1h")))
                 .hasMessageContaining("(retention): expected")

@@ -65,7 +65,7 @@ class RocketFilesTest {
     }
 
     @Test
-    void every_key_of_rocketmq_is_used_ignored_with_a_reason_or_refused_with_what_to_do() throws Exception {
+    void every_key_of_rocketmq_is_used_ignored_with_a_reason_or_rejected_with_what_to_do() throws Exception {
         var unknown = new ArrayList<String>();
         var names = new KeyNames();
         for (var name : keysOfRocketMq()) if (names.spelled(name).isEmpty()) unknown.add(name);
@@ -125,7 +125,7 @@ class RocketFilesTest {
     }
 
     @Test
-    void addresses_that_clients_are_told_are_listened_at(@TempDir Path directory) throws Exception {
+    void addresses_advertised_to_clients_are_listened_at(@TempDir Path directory) throws Exception {
         var file = converted("brokerIP1 = 10.0.0.1\nlistenPort = 10921\n");
         var values = ServerConfig.of(loaded(file, directory), "c");
         assertThat(values.listening().broker()).hasToString("0.0.0.0:10921");
@@ -143,7 +143,7 @@ class RocketFilesTest {
     }
 
     @Test
-    void a_file_in_another_character_set_is_refused_with_what_to_do(@TempDir Path directory) throws Exception {
+    void a_file_in_another_character_set_is_rejected_with_what_to_do(@TempDir Path directory) throws Exception {
         var file = directory.resolve("broker.conf");
         Files.write(file, "# 磁盘\nbrokerName = broker-a\n".getBytes(Charset.forName("GBK")));
         assertThatThrownBy(() -> new ConfigCommand().convert(file, Optional.empty()))

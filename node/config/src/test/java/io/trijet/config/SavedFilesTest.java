@@ -50,7 +50,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void another_character_set_is_refused_by_name_unless_it_is_in_a_comment() throws Exception {
+    void another_character_set_is_rejected_by_name_unless_it_is_in_a_comment() throws Exception {
         assertThat(saved("# gr\u00f6\u00dfer\nnode = n7\n", StandardCharsets.ISO_8859_1)
                         .get(Keys.NODE))
                 .isEqualTo(new NodeId("n7"));
@@ -85,7 +85,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void a_path_that_cannot_be_understood_is_refused_with_its_key() throws Exception {
+    void a_path_that_cannot_be_understood_is_rejected_with_its_key() throws Exception {
         var disk = Files.createDirectory(directory.resolve("disk #2"));
         assertThatThrownBy(() -> saved("data = " + disk + "/trijet\n"))
                 .hasMessageContaining(
@@ -96,7 +96,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void a_heading_is_refused_as_what_it_is() {
+    void a_heading_is_rejected_as_what_it_is() {
         assertThatThrownBy(() -> saved("[trijet]\nnode = n1\n"))
                 .hasMessageEndingWith(
                         "node.conf: '[trijet]' is a section header, which this format does not support: delete the line");
@@ -126,7 +126,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void a_key_that_is_set_twice_is_refused_unless_it_is_set_to_the_same() throws Exception {
+    void a_key_that_is_set_twice_is_rejected_unless_it_is_set_to_the_same() throws Exception {
         assertThatThrownBy(() -> saved("node = n1\ncluster = x\nnode = n2\n"))
                 .hasMessageEndingWith("node.conf: node is set twice, to 'n1' and to 'n2': keep one");
         assertThatThrownBy(() -> saved("node = n1\nNODE = n2\n")).hasMessageContaining("node is set twice");
@@ -188,7 +188,7 @@ class SavedFilesTest {
                 "controllerAddr = 127.0.0.1:9878 | controllerAddr: the nodes elect their own leader | mode = raft",
                 "enableAcl = true | enableAcl: RocketMQ 4's plain_acl.yml is not read | set authentication = enforcing",
             })
-    void another_role_is_refused_with_its_own_key(String line, String rejection, String advice) {
+    void another_role_is_rejected_with_its_own_key(String line, String rejection, String advice) {
         assertThatThrownBy(() -> ServerConfig.of(saved(BROKER + line + "\n"), "c1"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(rejection)
@@ -205,7 +205,7 @@ class SavedFilesTest {
     /// No name server is asked for a name with an empty label.
     @ParameterizedTest
     @ValueSource(strings = {"broker-host = mq1..invalid", "broker-listen = mq1..invalid:10911"})
-    void a_host_name_that_nobody_knows_is_refused_with_its_key(String line) {
+    void a_host_name_that_nobody_knows_is_rejected_with_its_key(String line) {
         assertThatThrownBy(() -> ServerConfig.of(saved(line + "\n"), "c1"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("node.conf " + line.substring(0, line.indexOf(' ')) + ": ")

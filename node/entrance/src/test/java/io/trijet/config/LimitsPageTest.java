@@ -37,7 +37,7 @@ class LimitsPageTest {
 
     /// Whoever reads a refusal can do what it says.
     @Test
-    void every_limit_that_a_refusal_names_can_be_set() throws Exception {
+    void every_limit_that_a_rejection_names_can_be_set() throws Exception {
         var keys = Keys.all().stream().map(Key::name).toList();
         var named = new TreeSet<String>();
         for (var module : List.of("shard", "broker"))

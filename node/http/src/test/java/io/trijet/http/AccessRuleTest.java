@@ -133,7 +133,7 @@ class AccessRuleTest {
     }
 
     @Test
-    void in_a_container_no_address_tells_that_a_caller_is_local() throws Exception {
+    void in_a_container_no_address_shows_that_a_caller_is_local() throws Exception {
         var loopback = InetAddress.getLoopbackAddress();
         var own = InetAddress.getByName("10.1.2.3");
         var far = InetAddress.getByName("10.1.2.4");

@@ -63,7 +63,7 @@ class EventLoopLaneTest {
     }
 
     @Test
-    void offers_up_to_the_limit_are_taken_and_one_more_is_refused() throws Exception {
+    void offers_up_to_the_limit_are_taken_and_one_more_is_rejected() throws Exception {
         var blocked = new CountDownLatch(1);
         var release = new CountDownLatch(1);
         lane.post(() -> {

@@ -159,7 +159,7 @@ class FileDiskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "..", ".", "a/b", "/etc", "a\\b", ".hidden", "a b", "x.replacing", "ä"})
-    void names_that_are_not_plain_are_refused(String name) {
+    void names_that_are_not_plain_are_rejected(String name) {
         assertThatThrownBy(() -> disk.create(name, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> disk.directory(name)).isInstanceOf(IllegalArgumentException.class);
     }
@@ -180,7 +180,7 @@ class FileDiskTest {
     }
 
     @Test
-    void forces_complete_on_the_lane_in_the_order_of_the_calls() throws Exception {
+    void fsyncs_complete_on_the_lane_in_the_order_of_the_calls() throws Exception {
         BlockingQueue<String> done = new LinkedBlockingQueue<>();
         var clock = new SystemClock();
         try (var loops = new EventLoops(1, clock, 1, _ -> {});
@@ -204,7 +204,7 @@ class FileDiskTest {
     }
 
     @Test
-    void a_force_that_failed_fails_for_ever() throws Exception {
+    void an_fsync_that_failed_fails_for_ever() throws Exception {
         BlockingQueue<String> done = new LinkedBlockingQueue<>();
         try (var loops = new EventLoops(1, new SystemClock(), 1, _ -> {})) {
             var lane = loops.lane("broker-a");

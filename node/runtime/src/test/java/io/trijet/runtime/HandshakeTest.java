@@ -110,7 +110,7 @@ class HandshakeTest {
     }
 
     @Test
-    void another_cluster_another_target_and_an_unexpected_node_are_refused_without_an_answer() {
+    void another_cluster_another_target_and_an_unexpected_node_are_rejected_without_an_answer() {
         assertThat(rejection(acceptor(SECRET, 2).step(dialler(SECRET, "c2", 1).hello())))
                 .contains("cluster id c2");
         var misdirected = new Dialler(SECRET, nonce(1), () -> new byte[0], "c1", N0, new NodeId("n2"));
@@ -120,7 +120,7 @@ class HandshakeTest {
     }
 
     @Test
-    void bytes_that_are_no_greeting_are_refused() {
+    void bytes_that_are_no_greeting_are_rejected() {
         var hello = dialler(SECRET, "c1", 1).hello();
         for (int length = 0; length < hello.length; length++) {
             assertThat(rejection(acceptor(SECRET, 2).step(Arrays.copyOf(hello, length))))

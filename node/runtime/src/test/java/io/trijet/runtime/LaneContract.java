@@ -130,7 +130,7 @@ abstract class LaneContract {
     }
 
     @Test
-    void offers_up_to_the_capacity_are_taken_and_one_more_is_refused() {
+    void offers_up_to_the_capacity_are_taken_and_one_more_is_rejected() {
         assertThat(heard(over -> {
                     for (int i = 0; i < CAPACITY; i++)
                         assertThat(lane().offer(() -> events.add("offered"))).isTrue();

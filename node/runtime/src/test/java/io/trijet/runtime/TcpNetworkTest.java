@@ -191,7 +191,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_member_that_comes_later_is_heard_until_it_leaves() throws Exception {
+    void a_member_that_comes_later_is_listened_to_until_it_leaves() throws Exception {
         var first = new Member(N0, "secret");
         var n2 = new NodeId("n2");
         members.put(n2, new Address("127.0.0.1", FreePort.next()));
@@ -232,7 +232,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_stranger_that_asks_to_join_is_heard_and_is_no_member() throws Exception {
+    void a_stranger_that_asks_to_join_is_listened_to_and_is_no_member() throws Exception {
         var known = new TreeMap<>(members);
         var stranger = new NodeId("n5");
         members.put(stranger, new Address("127.0.0.1", FreePort.next()));
@@ -375,7 +375,7 @@ class TcpNetworkTest {
     }
 
     @Test
-    void a_listener_that_comes_late_hears_who_is_connected() throws Exception {
+    void a_listener_that_comes_late_learns_who_is_connected() throws Exception {
         var n0 = newMember(N0);
         newMember(N1);
         assertThat(n0.next()).isEqualTo("connected n1");

@@ -28,7 +28,7 @@ final class AuditFileTest {
     }
 
     @Test
-    void changes_and_refusals_are_lines_of_a_file_that_strangers_cannot_read() throws Exception {
+    void changes_and_rejections_are_lines_of_a_file_that_strangers_cannot_read() throws Exception {
         var file = directory.resolve("audit.log");
         AuditFile.open(file, LogFormat.TEXT);
         LoggerFactory.getLogger("audit").info("user={} request={}", "ann", "CREATE\nuser=root");
@@ -52,7 +52,7 @@ final class AuditFileTest {
     }
 
     @Test
-    void one_that_cannot_be_written_is_refused_before_the_node_starts() {
+    void one_that_cannot_be_written_is_rejected_before_the_node_starts() {
         assertThatThrownBy(() -> AuditFile.open(directory.resolve("missing/audit.log"), LogFormat.TEXT))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("audit-file");

@@ -39,7 +39,7 @@ final class CallLimitTest {
     }
 
     @Test
-    void a_call_above_the_limit_is_refused_as_busy_until_another_ends() throws Exception {
+    void a_call_above_the_limit_is_rejected_as_busy_until_another_ends() throws Exception {
         try (var node = GrpcNode.start(directory, Map.of("max-calls-per-connection", "2"))) {
             requireLimit(node);
         }

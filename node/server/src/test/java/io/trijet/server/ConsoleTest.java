@@ -265,7 +265,7 @@ class ConsoleTest {
     }
 
     @Test
-    void what_cannot_be_sent_again_is_refused_and_says_why() throws Exception {
+    void what_cannot_be_sent_again_is_rejected_and_says_why() throws Exception {
         var id = sendMessage("T", 0, "", "alive");
         assertThat(sendAgain("g", id, 0).statusCode()).as("no dead letter").isEqualTo(404);
         assertThat(sendAgain("g", "x", 0).statusCode()).isEqualTo(400);
@@ -282,7 +282,7 @@ class ConsoleTest {
     }
 
     @Test
-    void topics_consumers_and_members_are_told_with_what_is_known() throws Exception {
+    void topics_consumers_and_members_are_reported_with_what_is_known() throws Exception {
         deadLetter("poison");
         sendMessage("T", 0, "", "unread");
         ask(

@@ -153,7 +153,7 @@ class FormingTest {
     }
 
     @Test
-    void one_directory_for_the_nodes_of_several_machines_is_refused_before_anything_is_written() throws Exception {
+    void one_directory_for_the_nodes_of_several_machines_is_rejected_before_anything_is_written() throws Exception {
         var same = directory.resolve("same");
         var arguments = new ArrayList<>(List.of("format", "-D", "data=" + same));
         for (var file : files) arguments.addAll(List.of("-c", file.toString()));

@@ -105,7 +105,7 @@ final class HttpsNodeTest {
     }
 
     @Test
-    void callers_show_one_where_that_is_wanted_and_others_are_told() throws Exception {
+    void callers_show_one_where_that_is_wanted_and_others_are_notified() throws Exception {
         configure();
         flags.put("http-tls-client-auth", "require");
         flags.put("tls-trust", issuer());

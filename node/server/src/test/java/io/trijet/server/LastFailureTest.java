@@ -33,7 +33,7 @@ class LastFailureTest {
     }
 
     @Test
-    void the_next_run_tells_why_the_last_one_ended_until_the_node_is_stopped_in_order() throws IOException {
+    void the_next_run_reports_why_the_last_one_ended_until_the_node_is_stopped_in_order() throws IOException {
         assertThat(LastFailure.in(data)).isEmpty();
         try (var file = FailureFile.open(data)) {
             assertThat(LastFailure.in(data)).isEmpty();

@@ -18,7 +18,7 @@ final class LogLevelTest {
     }
 
     @Test
-    void a_node_that_logs_errors_only_still_tells_who_changed_what() throws Exception {
+    void a_node_that_logs_errors_only_still_reports_who_changed_what() throws Exception {
         use(Map.of());
         assertThat(reports("io.trijet")).isTrue();
         try {

@@ -89,7 +89,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void a_node_that_is_told_to_leave_drains_and_ends_with_0() throws Exception {
+    void a_node_that_is_asked_to_leave_drains_and_ends_with_0() throws Exception {
         var node = ready();
         node.destroy();
         assertThat(exitOf(node)).as(said("server")).isZero();
@@ -106,13 +106,13 @@ class NodeProcessTest {
     }
 
     @Test
-    void an_unformatted_directory_is_refused_with_78_and_what_to_do() throws Exception {
+    void an_unformatted_directory_is_rejected_with_78_and_what_to_do() throws Exception {
         assertThat(exitOf(run("server"))).isEqualTo(78);
         assertThat(said("server")).contains("data directory ", ") does not exist", "trijet format");
     }
 
     @Test
-    void a_mistyped_key_is_refused_with_78_and_the_nearest_one() throws Exception {
+    void a_mistyped_key_is_rejected_with_78_and_the_nearest_one() throws Exception {
         assertThat(exitOf(run("server", "-Dretenton=1h"))).isEqualTo(78);
         assertThat(said("server")).contains("unknown key 'retenton', did you mean 'retention'?");
     }

@@ -350,7 +350,7 @@ class NodeTest {
     }
 
     @Test
-    void changes_are_refused_without_json_or_from_a_foreign_page() throws Exception {
+    void changes_are_rejected_without_json_or_from_a_foreign_page() throws Exception {
         assertThat(post("/v1/promote", "text/plain", "{}").statusCode()).isEqualTo(415);
         assertThat(post("/v1/promote", "application/json", "not json").statusCode())
                 .isEqualTo(400);
@@ -402,7 +402,7 @@ class NodeTest {
     }
 
     @Test
-    void a_transfer_that_cannot_be_is_refused_with_the_reason() throws Exception {
+    void a_transfer_that_cannot_be_is_rejected_with_the_reason() throws Exception {
         var rejected = post("/v1/transfer", "application/json", "{\"to\":\"n1\"}");
         assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
         assertThat(JSON.readTree(rejected.body()).path("detail").asString()).isNotEmpty();
@@ -413,7 +413,7 @@ class NodeTest {
     }
 
     @Test
-    void the_node_tells_how_it_came_to_lead() throws Exception {
+    void the_node_reports_how_it_came_to_lead() throws Exception {
         var changes = json("/v1/replication").at("/groups/0/changes");
         assertThat(changes.valueStream().map(change -> change.path("change").asString()))
                 .endsWith("leads", "safe");

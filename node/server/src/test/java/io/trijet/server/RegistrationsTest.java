@@ -137,7 +137,7 @@ final class RegistrationsTest {
     }
 
     @Test
-    void each_change_of_a_topic_is_told_and_a_deleted_one_has_no_permission() throws Exception {
+    void each_change_of_a_topic_is_reported_and_a_deleted_one_has_no_permission() throws Exception {
         start();
         awaitRegistered();
         createTopic(Permission.READ_WRITE);
@@ -150,7 +150,7 @@ final class RegistrationsTest {
 
     @Test
     @Tag("long")
-    void a_name_server_that_forgot_the_broker_is_told_again() throws Exception {
+    void a_name_server_that_forgot_the_broker_is_notified_again() throws Exception {
         start();
         awaitRegistered();
         nameServer.remove(NAME);
@@ -185,7 +185,7 @@ final class RegistrationsTest {
     }
 
     @Test
-    void a_refused_registration_is_told_and_tried_again() throws Exception {
+    void a_rejected_registration_is_reported_and_tried_again() throws Exception {
         nameServer.answerWith(ResponseCode.NO_PERMISSION);
         start();
         Awaitility.await("the refusal to be told")

@@ -46,7 +46,7 @@ class LivenessProbeTest {
     }
 
     @Test
-    void a_node_whose_http_port_is_full_still_tells_its_watchdog_that_it_lives() throws Exception {
+    void a_node_whose_http_port_is_full_still_notifies_its_watchdog_that_it_lives() throws Exception {
         var isAlive = new AtomicBoolean(true);
         try (var socket = LivenessSocket.listen(data, isAlive::get)) {
             assertThat(socket).isNotNull();

@@ -23,7 +23,7 @@ final class CorpusTest {
 
     @ParameterizedTest
     @EnumSource(Target.class)
-    void every_kept_input_is_read_or_refused(Target target) throws Exception {
+    void every_kept_input_is_read_or_rejected(Target target) throws Exception {
         var attack = new Attack(target);
         for (var kept : CORPUS.of(target))
             assertThatCode(() -> attack.run(kept.input())).as(kept.why()).doesNotThrowAnyException();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// A node that lost its majority lets no client in.
 final class AdmissionTest {
     @Test
-    void a_leader_that_was_cut_off_refuses_its_clients_and_lets_them_in_again() {
+    void a_leader_that_was_cut_off_rejects_its_clients_and_lets_them_in_again() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(3);
         var old = scene.leader();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ElectedTest {
     /// Its followers hear it, and it hears nobody: it steps down, and its clients are told in time.
     @Test
-    void a_leader_that_hears_nobody_is_replaced_and_its_clients_are_not_left_waiting() {
+    void a_leader_that_receives_from_nobody_is_replaced_and_its_clients_are_not_left_waiting() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(5);
         var deaf = scene.leader();
@@ -42,7 +42,7 @@ final class ElectedTest {
     /// Half an election timeout to ten of them.
     @ParameterizedTest
     @ValueSource(longs = {400, 1_000, 2_500, 8_000})
-    void a_leader_that_wakes_from_a_pause_acknowledges_nothing_falsely_and_tells_no_old_end(long millis) {
+    void a_leader_that_wakes_from_a_pause_acknowledges_nothing_falsely_and_reports_no_old_end(long millis) {
         var scene = Scene.of(ReplicationMode.RAFT, 3, millis, 64 * 1024);
         scene.sendAcknowledged(10);
         var paused = scene.leader();

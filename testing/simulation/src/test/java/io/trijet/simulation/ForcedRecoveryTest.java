@@ -86,7 +86,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void it_is_refused_while_a_majority_answers_and_where_a_loss_is_not_accepted() {
+    void it_is_rejected_while_a_majority_answers_and_where_a_loss_is_not_accepted() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         scene.sendAcknowledged(3);
         lose(scene, 0);
@@ -169,7 +169,7 @@ final class ForcedRecoveryTest {
 
     /// Its time-outs have grown, because the others were silent before.
     @Test
-    void a_leader_that_has_not_noticed_the_loss_of_its_majority_is_no_reason_to_refuse() {
+    void a_leader_that_has_not_noticed_the_loss_of_its_majority_is_no_reason_to_reject() {
         var scene = Scene.of(ReplicationMode.RAFT, 5);
         scene.sendAcknowledged(1);
         for (int round = 0; round < 6; round++) {
@@ -194,7 +194,7 @@ final class ForcedRecoveryTest {
     }
 
     @Test
-    void a_survivor_without_a_log_is_refused() {
+    void a_survivor_without_a_log_is_rejected() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);
         lose(scene, 0, 1, 2);
         scene.member(1).wipe();

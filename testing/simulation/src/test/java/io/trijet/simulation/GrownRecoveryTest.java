@@ -92,7 +92,7 @@ final class GrownRecoveryTest {
     }
 
     @Test
-    void nodes_can_be_changed_although_some_have_heard_a_list_that_the_surviving_log_lacks() {
+    void nodes_can_be_changed_although_some_have_received_a_list_that_the_surviving_log_lacks() {
         grow();
         var survivor = cluster.members().stream()
                 .filter(member -> member != scene.leader())

@@ -91,7 +91,7 @@ final class PowerAndDiskTest {
     }
 
     @Test
-    void a_single_node_whose_force_fails_acknowledges_nothing_of_it_and_goes_on_after_its_restart() {
+    void a_single_node_whose_fsync_fails_acknowledges_nothing_of_it_and_goes_on_after_its_restart() {
         var scene = Scene.of(ReplicationMode.SINGLE, 1);
         scene.sendAcknowledged(5);
         var node = scene.member(0);
@@ -110,7 +110,7 @@ final class PowerAndDiskTest {
     }
 
     @Test
-    void a_full_disk_refuses_sends_before_they_are_appended_and_recovers_by_itself() {
+    void a_full_disk_rejects_sends_before_they_are_appended_and_recovers_by_itself() {
         var scene = Scene.of(ReplicationMode.SINGLE, 1);
         scene.sendAcknowledged(5);
         var disk = scene.member(0).machine().disk();

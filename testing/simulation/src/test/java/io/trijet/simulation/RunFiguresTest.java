@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class RunFiguresTest {
     @Test
-    void what_was_simulated_is_told_per_minute_of_a_processor() {
+    void what_was_simulated_is_reported_per_minute_of_a_processor() {
         var one = new RunFigures(3_000_000, 500, 7, 2, 9, 1_800 * RunPlan.SECOND);
         var both = one.plus(one);
         assertThat(both.perCpuMinute(120 * RunPlan.SECOND))

@@ -65,7 +65,7 @@ final class SlowMachinesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void every_shard_gets_a_lasting_leader_though_every_force_takes_a_second(long seed) throws IOException {
+    void every_shard_gets_a_lasting_leader_though_every_fsync_takes_a_second(long seed) throws IOException {
         var world = new World(seed);
         var cluster = cluster(world);
         for (var member : cluster.members()) member.machine().disk().fsyncTakes(RunPlan.SECOND, RunPlan.SECOND);

@@ -92,7 +92,7 @@ final class SwitchTest {
     /// Found by the simulator. Until its term is safe a restarted master cannot know which ends it
     /// told before.
     @Test
-    void a_restarted_master_tells_no_queue_end_below_what_it_told_before() {
+    void a_restarted_master_reports_no_queue_end_below_what_it_reported_before() {
         var scene = Scene.of(ReplicationMode.SYNC, 3);
         scene.sendAcknowledged(20);
         assertThat(scene.end()).isEqualTo(20);

@@ -85,7 +85,7 @@ final class ZonesTest {
     }
 
     @Test
-    void a_leader_that_has_never_heard_of_the_other_zone_acknowledges_nothing() {
+    void a_leader_that_has_never_learned_of_the_other_zone_acknowledges_nothing() {
         var scene = Scene.inZones(3, TWO_ZONES);
         scene.cluster().members().forEach(scene::kill);
         for (int number : List.of(0, 2)) scene.start(scene.member(number));

@@ -62,7 +62,7 @@ final class SimulatedConnectionTest {
     }
 
     @Test
-    void closing_is_heard_at_the_other_end_and_on_the_lane() {
+    void closing_is_noticed_at_the_other_end_and_on_the_lane() {
         var connection = connect();
         connection.onClosed(node.lane("io"), () -> heard.add("lane heard"));
         connection.close("because");
@@ -91,7 +91,7 @@ final class SimulatedConnectionTest {
     }
 
     @Test
-    void a_machine_that_came_back_resets_a_connection_it_does_not_know_once_it_hears_of_it() {
+    void a_machine_that_came_back_resets_a_connection_it_does_not_know_once_it_learns_of_it() {
         var connection = connect();
         node.cutPower();
         connection.send(text("into the void"));

@@ -27,7 +27,7 @@ final class SimulatedDiskTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void what_was_forced_survives_a_power_cut_whole() throws IOException {
+    void what_was_fsynced_survives_a_power_cut_whole() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             var each = new SimulatedDisk(new World(seed));
             var file = each.create("f", 0);
@@ -43,7 +43,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void sectors_that_were_not_forced_survive_each_on_its_own() throws IOException {
+    void sectors_that_were_not_fsynced_survive_each_on_its_own() throws IOException {
         var patterns = new TreeSet<String>();
         for (int seed = 0; seed < 100; seed++) {
             var each = new SimulatedDisk(new World(seed));
@@ -73,7 +73,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_name_is_durable_only_after_the_names_were_forced() throws IOException {
+    void a_name_is_durable_only_after_the_names_were_fsynced() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 40; seed++) {
             var each = new SimulatedDisk(new World(seed));
@@ -88,7 +88,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void names_that_are_forced_without_waiting_are_those_from_before_the_call() throws IOException {
+    void names_that_are_fsynced_without_waiting_are_those_from_before_the_call() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 40; seed++) {
             var world = new World(seed);
@@ -113,7 +113,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_rename_that_was_not_forced_leaves_the_old_name_or_the_new_one() throws IOException {
+    void a_rename_that_was_not_fsynced_leaves_the_old_name_or_the_new_one() throws IOException {
         var seen = new TreeSet<String>();
         for (int seed = 0; seed < 40; seed++) {
             var each = new SimulatedDisk(new World(seed));
@@ -141,7 +141,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_failed_force_drops_what_it_should_have_kept_and_the_next_one_does_not_bring_it_back() throws IOException {
+    void a_failed_fsync_drops_what_it_should_have_kept_and_the_next_one_does_not_bring_it_back() throws IOException {
         var file = disk.create("f", 64 * SECTOR);
         file.fsync();
         disk.fsyncNames();
@@ -156,7 +156,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void forces_end_in_the_order_they_began_and_cover_only_what_was_written_before() throws IOException {
+    void fsyncs_end_in_the_order_they_began_and_cover_only_what_was_written_before() throws IOException {
         var lane = new SimulatedLane(world);
         // A disk in whose luck the kernel writes nothing back before it is asked to.
         var calm = new SimulatedDisk(world, "calm");
@@ -178,7 +178,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_stalled_disk_ends_no_force_until_the_stall_is_over() throws IOException {
+    void a_stalled_disk_ends_no_fsync_until_the_stall_is_over() throws IOException {
         var lane = new SimulatedLane(world);
         var file = disk.create("f", SECTOR);
         disk.faults().stallUntil(5_000_000_000L);
@@ -191,7 +191,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_blocking_force_takes_time_of_its_lane() throws IOException {
+    void a_blocking_fsync_takes_time_of_its_lane() throws IOException {
         disk.fsyncTakes(1_000_000, 1_000_001);
         var file = disk.create("f", SECTOR);
         long before = world.nanos();
@@ -200,7 +200,7 @@ final class SimulatedDiskTest {
     }
 
     @Test
-    void a_full_disk_refuses_new_sectors_and_takes_old_ones() throws IOException {
+    void a_full_disk_rejects_new_sectors_and_takes_old_ones() throws IOException {
         var file = disk.create("f", 0);
         file.write(0, bytes(SECTOR, 1));
         disk.leave(0);

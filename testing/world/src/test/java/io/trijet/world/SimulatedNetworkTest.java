@@ -137,7 +137,7 @@ final class SimulatedNetworkTest {
     }
 
     @Test
-    void a_paused_process_hears_everything_when_it_goes_on_and_its_peer_sees_the_queue() {
+    void a_paused_process_receives_everything_when_it_goes_on_and_its_peer_sees_the_queue() {
         startBoth();
         heard.clear();
         b.pause();

@@ -74,7 +74,7 @@ class AnswerJsonTest {
     }
 
     @Test
-    void what_an_older_server_does_not_tell_is_empty_and_what_a_newer_one_tells_is_passed_over() throws Exception {
+    void what_an_older_server_does_not_report_is_empty_and_what_a_newer_one_reports_is_passed_over() throws Exception {
         for (var type : records()) {
             var read = AnswerJson.MAPPER.readValue("{\"fieldOfTomorrow\":[{}]}", type);
             for (var component : type.getRecordComponents())

@@ -55,7 +55,7 @@ class ClusterIdsTest {
     }
 
     @Test
-    void a_cluster_that_tells_its_id_only_to_users_tells_it_to_the_one_in_the_environment() throws Exception {
+    void a_cluster_that_reports_its_id_only_to_users_reports_it_to_the_one_in_the_environment() throws Exception {
         var environment = Map.of("TRIJET_ACCESS_KEY", USER.user(), "TRIJET_SECRET_KEY", USER.secret());
         assertThat(ClusterIds.running(joining(), environment)).contains("c1");
         assertThat(ClusterIds.running(joining(), Map.of())).isEmpty();

@@ -111,7 +111,7 @@ final class ClusterFilesTest {
     }
 
     @Test
-    void all_errors_are_told_at_once() {
+    void all_errors_are_reported_at_once() {
         assertThatThrownBy(() -> read("topics:\n  a: { queues: x }\n  b: { queues: y }\n"))
                 .hasMessageContaining("2:16")
                 .hasMessageContaining("3:16");

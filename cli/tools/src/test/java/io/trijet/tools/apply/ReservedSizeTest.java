@@ -33,7 +33,7 @@ final class ReservedSizeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0GiB", "100", "10Gb", "-1", "1000000TiB"})
-    void other_sizes_are_refused(String size) {
+    void other_sizes_are_rejected(String size) {
         assertThatThrownBy(() -> ReservedSize.change(size)).hasMessageContaining("'" + size + "'");
     }
 

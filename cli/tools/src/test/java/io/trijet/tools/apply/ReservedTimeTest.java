@@ -27,7 +27,7 @@ final class ReservedTimeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0h", "90m", "30", "-1", "d"})
-    void other_times_are_refused(String time) {
+    void other_times_are_rejected(String time) {
         assertThatThrownBy(() -> ReservedTime.change(time)).hasMessageContaining("'" + time + "'");
     }
 

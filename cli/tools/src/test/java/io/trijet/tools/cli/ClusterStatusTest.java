@@ -47,7 +47,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void why_a_node_does_not_count_is_told() {
+    void why_a_node_does_not_count_is_reported() {
         var account = account("learner", 7, "null", 90, false)
                 .replace(
                         "\"role\":\"learner\"",
@@ -57,7 +57,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void a_node_that_refuses_sends_is_not_healthy_and_one_that_warns_is() {
+    void a_node_that_rejects_sends_is_not_healthy_and_one_that_warns_is() {
         var account = account("leader", 7, "\"n0\"", 100, true);
         var warning = account.replaceFirst("\\{", "{\"warnings\":[\"its disk failed\"],");
         var refusing = account.replaceFirst("\\{", "{\"refusals\":[\"sends are refused: the disk is full\"],");
@@ -78,7 +78,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void an_upgrade_that_is_not_finished_is_told() {
+    void an_upgrade_that_is_not_finished_is_reported() {
         var account = account("leader", 7, "\"n0\"", 90, true);
         var upgraded = account.replaceFirst("\\{", "{\"featureLevel\":1,\"newestFeatureLevel\":2,");
         var status = ClusterStatus.of("raft", List.of(answer("n0", upgraded), answer("n1", account)));
@@ -125,7 +125,7 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void in_raft_nobody_is_told_to_promote() {
+    void in_raft_nobody_is_asked_to_promote() {
         var account = account("candidate", 7, "null", 90, true).replace("\"sync\"", "\"raft\"");
         assertThat(ClusterStatus.of("", List.of(answer("n1", account))).toText())
                 .contains("a majority of them")

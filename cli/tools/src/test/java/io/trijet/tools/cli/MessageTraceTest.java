@@ -84,7 +84,7 @@ final class MessageTraceTest {
     }
 
     @Test
-    void of_a_silent_node_the_leader_tells_what_it_knows() {
+    void of_a_silent_node_the_leader_reports_what_it_knows() {
         var leader = account("leader", 0, 600, 600, 600);
         assertThat(copy("n1", Optional.empty(), leader).state())
                 .isEqualTo("on its disk, as the leader knows; does not answer");
@@ -121,7 +121,7 @@ final class MessageTraceTest {
     }
 
     @Test
-    void its_way_is_told_in_order() {
+    void its_way_is_reported_in_order() {
         var trace = new MessageTrace(
                 MESSAGE,
                 true,

@@ -51,7 +51,7 @@ class NodesTest {
     }
 
     @Test
-    void who_is_refused_by_all_nodes_hears_why() throws Exception {
+    void who_is_rejected_by_all_nodes_learns_why() throws Exception {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             var body = "{\"detail\":\"this needs a user\"}".getBytes(StandardCharsets.UTF_8);

@@ -64,13 +64,13 @@ final class TokenTest {
     }
 
     @Test
-    void the_lab_hears_the_token_of_the_file_without_its_line_end() throws Exception {
+    void the_lab_receives_the_token_of_the_file_without_its_line_end() throws Exception {
         var file = Files.writeString(directory.resolve("token"), "0123456789abcdef\n");
         assertThat(given("--token-file", file.toString())).isEqualTo("Bearer 0123456789abcdef");
     }
 
     @Test
-    void without_a_file_nothing_is_told() throws Exception {
+    void without_a_file_nothing_is_reported() throws Exception {
         assertThat(given()).isEqualTo("null");
     }
 

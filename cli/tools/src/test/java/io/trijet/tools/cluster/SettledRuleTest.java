@@ -35,7 +35,7 @@ final class SettledRuleTest {
     }
 
     @Test
-    void while_a_node_refuses_clients_it_is_not_at_rest() {
+    void while_a_node_rejects_clients_it_is_not_at_rest() {
         var leader = account("leader", "n0", true);
         assertThat(SettledRule.isSettled(List.of(leader, account("shut", "follower", "n0", true))))
                 .isFalse();

@@ -72,7 +72,7 @@ final class InventoryReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {ResponseCode.SYSTEM_BUSY, ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_ERROR})
-    void a_refusal_is_not_read_as_nothing_left(int code) throws Exception {
+    void a_rejection_is_not_read_as_nothing_left(int code) throws Exception {
         try (var broker = new AnsweringBroker(this::answer)) {
             assertThat(reader(broker).lagOf("T")).isEmpty();
             statsCode = code;

@@ -34,7 +34,7 @@ final class OrderConfigurationTest {
     }
 
     @Test
-    void producers_are_told_in_the_order_of_broker_names_until_it_is_released() throws Exception {
+    void producers_are_notified_in_the_order_of_broker_names_until_it_is_released() throws Exception {
         configuration.put("T", QUEUES);
         assertThat(values.reported("T")).contains("trijet-a:4;trijet-b:4");
         assertThat(configuration.isSet("T", QUEUES)).isTrue();
@@ -68,7 +68,7 @@ final class OrderConfigurationTest {
     }
 
     @Test
-    void one_that_nobody_was_told_of_goes() throws Exception {
+    void one_that_nobody_was_notified_of_goes() throws Exception {
         values.order("T", "broker-old:8");
         configuration.hold("T", OLD);
         assertThat(values.reported("T")).contains("broker-old:4");

@@ -63,7 +63,7 @@ final class TakeoverRulesTest {
     }
 
     @Test
-    void a_topic_is_refused_for_its_attributes_and_differs_if_it_is_read_in_order() {
+    void a_topic_is_rejected_for_its_attributes_and_differs_if_it_is_read_in_order() {
         var topics = List.of(
                 topic("plain", Map.of()),
                 topic("compact", Map.of("cleanup.policy", "COMPACTION")),
@@ -79,7 +79,7 @@ final class TakeoverRulesTest {
     }
 
     @Test
-    void a_group_with_delays_that_no_message_can_wait_is_refused() {
+    void a_group_with_delays_that_no_message_can_wait_is_rejected() {
         var usual = GroupConfig.named("usual").toJson();
         var own = Json.read("""
                 {"groupName":"own","groupRetryPolicy":{"type":"EXPONENTIAL","exponentialRetryPolicy":{"max":86400000}}}""");

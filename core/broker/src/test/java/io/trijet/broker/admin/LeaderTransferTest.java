@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LeaderTransferTest {
     private static TransferOutcome transfer(ConsumerWorld world, ConsumerWorld.Node asked, String to) {
         var outcomes = new ArrayList<TransferOutcome>();
-        asked.broker().transfer(ConsumerWorld.GROUP, new NodeId(to), outcomes::add);
+        asked.broker().transfer(ConsumerWorld.SHARD, new NodeId(to), outcomes::add);
         world.world.runUntil(() -> !outcomes.isEmpty(), 10 * ConsumerWorld.SECOND);
         return outcomes.getFirst();
     }
@@ -36,7 +36,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void what_the_leader_refuses_comes_back_with_its_reason() {
+    void what_the_leader_rejects_comes_back_with_its_reason() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         var asked = world.leader() == world.node(0) ? world.node(1) : world.node(0);
         assertThat(transfer(world, asked, "n7"))

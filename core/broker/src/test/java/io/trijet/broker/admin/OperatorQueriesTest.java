@@ -92,7 +92,7 @@ final class OperatorQueriesTest {
     }
 
     @Test
-    void one_subscription_of_a_group_is_told() {
+    void one_subscription_of_a_group_is_reported() {
         var wanted = body(
                 RequestCode.QUERY_SUBSCRIPTION_BY_CONSUMER,
                 Fields.builder().add("group", "g").add("topic", "T"));

@@ -70,7 +70,7 @@ final class RuntimeInfoTest {
     }
 
     @Test
-    void each_delay_level_tells_how_many_messages_were_delivered_and_stored() {
+    void each_delay_level_reports_how_many_messages_were_delivered_and_stored() {
         world.createTopic("T", 4);
         for (int i = 0; i < 3; i++) world.send("T", 0, "in 1 s", "DELAY\u00011\u0002");
         for (int i = 0; i < 2; i++) world.send("T", 0, "in 10 s", "DELAY\u00013\u0002");
@@ -87,7 +87,7 @@ final class RuntimeInfoTest {
     }
 
     @Test
-    void what_came_until_this_morning_is_told_apart_from_today() {
+    void what_came_until_this_morning_is_distinguished_from_today() {
         consume(3);
         world.leader().machine().clock().jumpWall(Duration.ofDays(1).toMillis());
         // A node alone believes that after ten minutes.

@@ -109,7 +109,7 @@ final class StatisticsTest {
         "BROKER_PUT_NUMS,other",
         "TRANSACTION_PUT_NUMS,T"
     })
-    void what_was_not_counted_is_refused_as_in_rocketmq(String name, String key) {
+    void what_was_not_counted_is_rejected_as_in_rocketmq(String name, String key) {
         var answer = statistic(name, key);
         assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(answer.remark()).contains(name, key);
@@ -135,7 +135,7 @@ final class StatisticsTest {
     }
 
     @Test
-    void topics_and_groups_tell_their_rates() {
+    void topics_and_groups_report_their_rates() {
         var topic = ask(
                 RequestCode.GET_TOPIC_STATS_INFO,
                 Fields.builder().add("topic", "T").build());

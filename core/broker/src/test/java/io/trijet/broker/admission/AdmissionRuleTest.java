@@ -61,7 +61,8 @@ final class AdmissionRuleTest {
         "1*50 2*5,           open, 2",
         "t*10,               shut, 1"
     })
-    void the_doors_are_shut_after_a_while_and_opened_after_a_moment(String looks, String expected, int expectedMoves) {
+    void clients_are_shut_out_after_a_while_and_admitted_after_a_moment(
+            String looks, String expected, int expectedMoves) {
         var state = State.AT_START;
         int moves = 0;
         for (var look : looks.split(" ", -1)) {

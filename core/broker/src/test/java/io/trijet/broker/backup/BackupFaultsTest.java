@@ -149,7 +149,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_damaged_backup_is_refused_with_what_to_do_and_not_changed() throws Exception {
+    void a_damaged_backup_is_rejected_with_what_to_do_and_not_changed() throws Exception {
         var scene = new Scene(1);
         scene.backUp();
         scene.again();

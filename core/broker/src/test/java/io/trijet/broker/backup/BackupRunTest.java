@@ -165,7 +165,7 @@ class BackupRunTest {
     }
 
     @Test
-    void a_directory_with_other_files_is_refused_and_not_changed() throws Exception {
+    void a_directory_with_other_files_is_rejected_and_not_changed() throws Exception {
         backup().replace("letter.txt", MemorySegment.ofArray(new byte[4]));
         assertThatThrownBy(this::backUp).hasMessageContaining("letter.txt");
         assertThat(backup().names()).containsExactly("letter.txt");

@@ -32,11 +32,11 @@ final class BackupSourceTest {
     }
 
     private ConfirmedEnd confirmedEnd() {
-        return ask(answer -> ConfirmedEnd.ask(follower.broker(), ConsumerWorld.GROUP, answer));
+        return ask(answer -> ConfirmedEnd.ask(follower.broker(), ConsumerWorld.SHARD, answer));
     }
 
     private BackupPiece piece(ConsumerWorld.Node node) {
-        return ask(answer -> node.broker().backupPiece(ConsumerWorld.GROUP, 0, answer));
+        return ask(answer -> node.broker().backupPiece(ConsumerWorld.SHARD, 0, answer));
     }
 
     @Test

@@ -148,7 +148,7 @@ class PerBrokerTest {
 
     /// Older nodes go by the records alone: what the last one says must be all there is to know.
     @Test
-    void the_last_record_of_a_deletion_tells_older_nodes_what_is_left() {
+    void the_last_record_of_a_deletion_shows_older_nodes_what_is_left() {
         var before = with(Map.of("broker-a", WIDE, "broker-b", NARROW));
         var changes = deletionOn("broker-a", before);
 

@@ -66,7 +66,7 @@ final class SqlFilterTest {
                     n > 1e999              |  5 | '1e999' is too large
                     n = 9223372036854775808 | 5 | '9223372036854775808' is greater than 9223372036854775807
                     """)
-    void a_refusal_says_where_the_fault_is(String filter, int character, String why) {
+    void a_rejection_says_where_the_fault_is(String filter, int character, String why) {
         assertThat(SqlFilter.parse(filter))
                 .isEqualTo(new Parsed.Bad("invalid SQL filter at character " + character + ": " + why));
     }

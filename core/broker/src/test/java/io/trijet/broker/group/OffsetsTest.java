@@ -53,7 +53,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void what_a_group_commits_it_is_told_at_once() {
+    void what_a_group_commits_is_returned_at_once() {
         assertThat(commit(1, 42).code()).isEqualTo(ResponseCode.SUCCESS);
         assertThat(number(committed(1), "offset")).isEqualTo(42);
         commit(1, 7);
@@ -97,7 +97,7 @@ final class OffsetsTest {
     }
 
     @Test
-    void what_does_not_exist_is_refused() {
+    void what_does_not_exist_is_rejected() {
         assertThat(ask(
                                 RequestCode.UPDATE_CONSUMER_OFFSET,
                                 "consumerGroup",

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import static io.trijet.broker.ConsumerWorld.GROUP;
 import static io.trijet.broker.ConsumerWorld.SECOND;
+import static io.trijet.broker.ConsumerWorld.SHARD;
 import static io.trijet.broker.ConsumerWorld.messages;
 import static io.trijet.broker.ConsumerWorld.pull;
 import static io.trijet.broker.ConsumerWorld.text;
@@ -52,7 +52,7 @@ final class QueueLocksTest {
 
     private static QueueLockRequest request(String client, int... queueIds) {
         var queues = Arrays.stream(queueIds)
-                .mapToObj(id -> new MessageQueue("T", GROUP, id))
+                .mapToObj(id -> new MessageQueue("T", SHARD, id))
                 .toList();
         return new QueueLockRequest("g", client, queues);
     }
@@ -148,7 +148,7 @@ final class QueueLocksTest {
 
     @Test
     void a_group_that_does_not_exist_owns_nothing() {
-        var unknown = new QueueLockRequest("unknown", "c1", List.of(new MessageQueue("T", GROUP, 0)));
+        var unknown = new QueueLockRequest("unknown", "c1", List.of(new MessageQueue("T", SHARD, 0)));
         var answer = world.ask(world.leader(), line, RequestCode.LOCK_BATCH_MQ, Fields.NONE, unknown.encode());
         assertThat(answer.code()).isEqualTo(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);
     }

@@ -62,7 +62,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void every_member_the_newcomer_too_is_told_when_one_joins() {
+    void every_member_the_newcomer_too_is_notified_when_one_joins() {
         join(first, "c1");
         world.world.runFor(SECOND);
         assertThat(notifications(first)).isEqualTo(1);
@@ -78,7 +78,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void a_renewed_heartbeat_tells_nobody() {
+    void a_renewed_heartbeat_notifies_nobody() {
         join(first, "c1");
         join(first, "c1");
         world.world.runFor(SECOND);
@@ -86,7 +86,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void the_others_are_told_when_a_connection_ends() {
+    void the_others_are_notified_when_a_connection_ends() {
         join(first, "c1");
         join(second, "c2");
         world.world.runFor(SECOND);
@@ -100,7 +100,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void the_others_are_told_when_a_client_leaves() {
+    void the_others_are_notified_when_a_client_leaves() {
         join(first, "c1");
         join(second, "c2");
         world.world.runFor(SECOND);
@@ -138,7 +138,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void broadcasting_members_share_nothing_and_are_not_told() {
+    void broadcasting_members_share_nothing_and_are_not_notified() {
         world.heartbeat(world.leader(), first, "c1", "g", MessageModel.BROADCASTING, Subscription.ofTags("T", "*", 1));
         world.world.runFor(SECOND);
         assertThat(notifications(first)).isZero();
@@ -154,7 +154,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void a_heartbeat_that_claims_too_much_is_refused_by_name() {
+    void a_heartbeat_that_claims_too_much_is_rejected_by_name() {
         var small = ConsumerWorld.single(limits -> limits.with(Limit.MAX_CLIENTS, 1));
         small.createTopic("T", 4);
         small.heartbeat(small.leader(), small.connect(), "c1", "g", "T", "*");

@@ -164,7 +164,7 @@ final class RelayedRequestsTest {
     }
 
     @Test
-    void a_group_with_a_name_that_cannot_be_is_refused() {
+    void a_group_with_a_name_that_cannot_be_is_rejected() {
         assertThat(put("a b").code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
         assertThat(put("x".repeat(121)).code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
         assertThat(put("x".repeat(120)).code()).isEqualTo(ResponseCode.SUCCESS);

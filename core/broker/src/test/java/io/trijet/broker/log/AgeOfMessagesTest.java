@@ -74,7 +74,7 @@ final class AgeOfMessagesTest {
         leader.start();
         world.world.runFor(5 * SECOND);
         var others = IntStream.range(0, 3).mapToObj(world::node).filter(node -> node != leader);
-        world.leader().broker().transfer(ConsumerWorld.GROUP, leader.machine().id(), _ -> {});
+        world.leader().broker().transfer(ConsumerWorld.SHARD, leader.machine().id(), _ -> {});
         world.world.runFor(5 * SECOND);
         assertThat(leader.leads()).isTrue();
 

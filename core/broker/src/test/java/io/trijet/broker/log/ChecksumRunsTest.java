@@ -58,7 +58,7 @@ final class ChecksumRunsTest {
     }
 
     @Test
-    void whoever_asks_for_another_range_meanwhile_is_refused_and_told_why() {
+    void whoever_asks_for_another_range_meanwhile_is_rejected_and_given_the_reason() {
         onLane((_, runs) -> {
             runs.ask(0, END, first);
             runs.ask(SEGMENT, END, second);

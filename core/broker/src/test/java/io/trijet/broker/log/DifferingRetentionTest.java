@@ -66,7 +66,7 @@ final class DifferingRetentionTest {
     private static void lead(ConsumerWorld world, int node) {
         world.leader()
                 .broker()
-                .transfer(ConsumerWorld.GROUP, world.node(node).machine().id(), _ -> {});
+                .transfer(ConsumerWorld.SHARD, world.node(node).machine().id(), _ -> {});
         assertThat(world.world.runUntil(world.node(node)::leads, 10 * SECOND)).isTrue();
     }
 
@@ -176,7 +176,7 @@ final class DifferingRetentionTest {
 
         retention
                 .forecasts()
-                .of(ConsumerWorld.GROUP)
+                .of(ConsumerWorld.SHARD)
                 .orElseThrow()
                 .count(retention.after(SettingScope.CLUSTER, change), counted::add);
         assertThat(deletedAfter(world, 30)).isZero();

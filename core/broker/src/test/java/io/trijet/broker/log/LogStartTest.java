@@ -44,7 +44,7 @@ final class LogStartTest {
         world.network.healAll();
         world.settle();
         var next = world.leader();
-        next.broker().transfer(ConsumerWorld.GROUP, self, _ -> {});
+        next.broker().transfer(ConsumerWorld.SHARD, self, _ -> {});
         assertThat(world.world.runUntil(leader::leads, 4 * SECOND)).isTrue();
         assertThat(leader.machine().meter().count(ReplicationMetric.CUT_BYTES))
                 .as("the record was cut")

@@ -83,7 +83,7 @@ final class BalanceRuleTest {
     }
 
     @Test
-    void a_change_is_refused_above_the_limit_of_a_disk_and_not_at_it() {
+    void a_change_is_rejected_above_the_limit_of_a_disk_and_not_at_it() {
         var list = nodes(4, 5);
         var without = list.with(node(3), Role.LEAVING);
         assertThat(usage(list, 1_000, List.of(10L, 209L, 210L, 210L, 210L)).objection(list, without))

@@ -24,7 +24,7 @@ final class JoinMessageTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "1", "0 0", "1 2", "-1 0", "2 1 ", "2 1 host", "2 1 a,b:1", "2 1 a:1 b:2", "2 1 a:99999"})
-    void another_text_is_refused(String text) {
+    void another_text_is_rejected(String text) {
         assertThat(JoinMessage.decode(MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8))))
                 .isEmpty();
     }

@@ -67,7 +67,7 @@ final class NodeListRuleTest {
     }
 
     @Test
-    void of_two_who_change_the_nodes_at_once_one_is_refused() {
+    void of_two_who_change_the_nodes_at_once_one_is_rejected() {
         assertThat(NodeListRule.objection(list(5, "v0 v1 v2"), CONFIGURED, list(5, "v0 v1 v2 v3")))
                 .hasValueSatisfying(why -> assertThat(why).contains("changed concurrently"));
     }

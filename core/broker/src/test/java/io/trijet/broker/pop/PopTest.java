@@ -75,7 +75,7 @@ final class PopTest {
                         message.queueOffset(),
                         number(answer, "popTime"),
                         number(answer, "invisibleTime"),
-                        ConsumerWorld.GROUP,
+                        ConsumerWorld.SHARD,
                         message.queueId(),
                         message.queueOffset())
                 .write();
@@ -193,7 +193,7 @@ final class PopTest {
     }
 
     @Test
-    void a_consumer_may_wait_to_hear_that_there_is_something_to_pop() {
+    void a_consumer_may_wait_to_learn_that_there_is_something_to_pop() {
         int early = postQuestion(1000);
         int late = postQuestion(10_000);
         world.world.runFor(1200 * MILLI);
@@ -362,7 +362,7 @@ final class PopTest {
 
     /// A later start could lie behind messages that were sent meanwhile, once retention has shortened the queue.
     @Test
-    void no_consumer_hears_that_there_is_nothing_before_the_start_of_its_group_is_safe() {
+    void no_consumer_learns_that_there_is_nothing_before_the_start_of_its_group_is_safe() {
         world.settle();
         var leader = world.leader();
         var followers = IntStream.range(0, 3)
@@ -559,7 +559,7 @@ final class PopTest {
         var reported =
                 world.ask(world.leader(), consumer, RequestCode.GET_CONSUME_STATS, Fields.of("consumerGroup", "g"));
         var queues = ConsumeStats.fromJson(Json.read(reported.body())).queues();
-        var progress = Objects.requireNonNull(queues.get(new MessageQueue("T", ConsumerWorld.GROUP, 0)));
+        var progress = Objects.requireNonNull(queues.get(new MessageQueue("T", ConsumerWorld.SHARD, 0)));
         assertThat(progress.brokerOffset() - progress.consumerOffset()).isEqualTo(3);
         assertThat(progress.inFlight()).isEqualTo(2);
         assertThat(progress.retried()).isEqualTo(1);

@@ -55,7 +55,7 @@ record PoppingClient(ConsumerWorld world, ClientLine line, String group) {
     Frame acknowledge(Frame popped, StoredMessage message) {
         long offset = message.queueOffset();
         var handle = new ReceiptHandle(
-                offset, number(popped, "popTime"), INVISIBLE_MILLIS, ConsumerWorld.GROUP, message.queueId(), offset);
+                offset, number(popped, "popTime"), INVISIBLE_MILLIS, ConsumerWorld.SHARD, message.queueId(), offset);
         return ask(
                 RequestCode.ACK_MESSAGE,
                 Fields.builder()

@@ -243,7 +243,7 @@ final class LongPollTest {
     }
 
     @Test
-    void one_pull_more_than_may_wait_is_refused_with_the_limits_name() {
+    void one_pull_more_than_may_wait_is_rejected_with_the_limits_name() {
         var small = ConsumerWorld.single(
                 limits -> limits.with(Limit.MAX_WAITING_PULLS, 3).with(Limit.MAX_WAITING_PULLS_PER_CONNECTION, 2));
         small.createTopic("T", 4);

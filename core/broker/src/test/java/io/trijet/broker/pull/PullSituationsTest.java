@@ -126,7 +126,7 @@ final class PullSituationsTest {
     }
 
     @Test
-    void a_topic_that_nobody_subscribed_is_refused() {
+    void a_topic_that_nobody_subscribed_is_rejected() {
         world.createTopic("U", 4);
         assertThat(ask(pull("g", "U", 0, 0)).code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_EXIST);
         assertThat(ask(pull("nobody", "T", 0, 0)).code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_EXIST);
@@ -134,25 +134,25 @@ final class PullSituationsTest {
     }
 
     @Test
-    void a_subscription_older_than_the_consumers_is_refused() {
+    void a_subscription_older_than_the_consumers_is_rejected() {
         var answer = ask(pull("g", "T", 0, 0, 2, 15_000, null, 2));
         assertThat(answer.code()).isEqualTo(ResponseCode.SUBSCRIPTION_NOT_LATEST);
     }
 
     @Test
-    void an_unknown_topic_or_queue_is_refused() {
+    void an_unknown_topic_or_queue_is_rejected() {
         assertThat(ask(pull("g", "nowhere", 0, 0)).code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
         assertThat(ask(pull("g", "T", 4, 0)).code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
     }
 
     @Test
-    void a_group_that_may_not_consume_is_refused() {
+    void a_group_that_may_not_consume_is_rejected() {
         putGroup("g", "{\"groupName\":\"g\",\"consumeEnable\":false}");
         assertThat(ask(pull("g", "T", 0, 0)).code()).isEqualTo(ResponseCode.NO_PERMISSION);
     }
 
     @Test
-    void a_group_that_may_not_broadcast_is_refused() {
+    void a_group_that_may_not_broadcast_is_rejected() {
         var broadcaster = world.connect();
         world.heartbeat(
                 world.leader(), broadcaster, "b", "bg", MessageModel.BROADCASTING, Subscription.ofTags("T", "*", 1));

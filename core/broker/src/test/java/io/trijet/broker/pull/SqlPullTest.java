@@ -161,7 +161,7 @@ final class SqlPullTest {
     }
 
     @Test
-    void a_wrong_expression_is_refused_when_the_consumer_starts_and_when_it_pulls() {
+    void a_wrong_expression_is_rejected_when_the_consumer_starts_and_when_it_pulls() {
         assertThat(check(sql("price > 10", 1)).code()).isEqualTo(ResponseCode.SUCCESS);
         assertThat(check(Subscription.ofTags("T", "a || b", 1)).code()).isEqualTo(ResponseCode.SUCCESS);
 

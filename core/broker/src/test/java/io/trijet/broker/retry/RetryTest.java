@@ -212,7 +212,7 @@ final class RetryTest {
 
     @Test
     void what_an_ordered_consumer_gives_up_is_a_dead_letter_like_any_other() {
-        var lock = new QueueLockRequest("g", "c1", List.of(new MessageQueue("T", ConsumerWorld.GROUP, 0)));
+        var lock = new QueueLockRequest("g", "c1", List.of(new MessageQueue("T", ConsumerWorld.SHARD, 0)));
         assertThat(world.ask(world.leader(), consumer, RequestCode.LOCK_BATCH_MQ, Fields.NONE, lock.encode())
                         .code())
                 .isZero();
@@ -244,7 +244,7 @@ final class RetryTest {
     }
 
     @Test
-    void an_offset_where_no_message_begins_is_refused() {
+    void an_offset_where_no_message_begins_is_rejected() {
         world.send("T", 0, "hello");
         var message = consume("T", 0);
         for (long wrong :
@@ -279,7 +279,7 @@ final class RetryTest {
     }
 
     @Test
-    void an_unknown_group_is_refused_if_consuming_makes_none() {
+    void an_unknown_group_is_rejected_if_consuming_makes_none() {
         var strict = ConsumerWorld.configured(
                 ReplicationMode.SINGLE, 1, settings -> settings.with(new AutoCreation(true, false, 8)));
         var answer = strict.ask(

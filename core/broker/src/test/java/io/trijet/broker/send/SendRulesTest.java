@@ -67,7 +67,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_bad_name_is_refused_before_the_topic_is_looked_for() {
+    void a_bad_name_is_rejected_before_the_topic_is_looked_for() {
         topicName = "not a name";
         topic = null;
         assertRejected(ResponseCode.INVALID_PARAMETER, "may contain only");
@@ -89,7 +89,7 @@ class SendRulesTest {
     }
 
     @Test
-    void an_unknown_topic_is_refused_without_a_template_that_may_be_inherited() {
+    void an_unknown_topic_is_rejected_without_a_template_that_may_be_inherited() {
         topic = null;
         template = null;
         assertRejected(ResponseCode.TOPIC_NOT_EXIST, "T does not exist");
@@ -188,7 +188,7 @@ class SendRulesTest {
 
     @ParameterizedTest
     @CsvSource({"INNER_MULTI_DISPATCH, %LMQ%x, light queues", "__LITE_TOPIC, l, lite topics"})
-    void what_would_have_no_effect_is_refused_by_name(String name, String value, String why) {
+    void what_would_have_no_effect_is_rejected_by_name(String name, String value, String why) {
         properties = MessageProperties.of(Map.of(name, value));
         assertRejected(ResponseCode.MESSAGE_ILLEGAL, why + " ");
         topicName = "%RETRY%g";
@@ -290,7 +290,7 @@ class SendRulesTest {
     }
 
     @Test
-    void a_retry_topic_without_its_group_is_refused() {
+    void a_retry_topic_without_its_group_is_rejected() {
         topicName = "%RETRY%g";
         assertRejected(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "%RETRY%g");
     }

@@ -176,7 +176,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_wrong_recall_handle_is_refused() {
+    void a_wrong_recall_handle_is_rejected() {
         var world = single();
         var handle = handle(world.send("T", 0, "kept", delay(10_000)));
         var known = RecallHandle.decode(handle).orElseThrow();
@@ -264,7 +264,7 @@ final class DelayedMessagesTest {
     }
 
     @Test
-    void a_one_way_send_that_is_refused_is_counted() {
+    void a_one_way_send_that_is_rejected_is_counted() {
         var world = single();
         world.send("T", 0, "taken", delay(1_000));
         assertThat(world.leader().count(BrokerMetric.DELAYED_SCHEDULED)).isEqualTo(1);

@@ -140,7 +140,7 @@ final class ArchivedTopicsTest {
 
     @Test
     @Tag("long")
-    void while_the_archive_is_down_messages_stay_and_whoever_wants_archived_ones_is_told() {
+    void while_the_archive_is_down_messages_stay_and_whoever_wants_archived_ones_is_notified() {
         archive(3);
         int objects = archive.names().size();
         archive.breakDown(Long.MAX_VALUE / 4);

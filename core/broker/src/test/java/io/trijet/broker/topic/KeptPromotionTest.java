@@ -67,7 +67,7 @@ final class KeptPromotionTest {
         world.world.runFor(2 * SECOND);
         world.network.isolate(first.config.self());
         write(first, "given up ", 16);
-        second.broker().promote(ConsumerWorld.GROUP, true, _ -> {});
+        second.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
         world.world.runFor(20 * SECOND);
         var entries = write(second, "entry ", 20);
         world.world.runFor(200 * SECOND);
@@ -86,7 +86,7 @@ final class KeptPromotionTest {
         do {
             assertThat(world.world.nanos()).as("still refused: %s", outcomes).isLessThan(deadlineNanos);
             outcomes.clear();
-            first.broker().promote(ConsumerWorld.GROUP, false, outcomes::add);
+            first.broker().promote(ConsumerWorld.SHARD, false, outcomes::add);
             world.world.runFor(ConsumerWorld.MILLI / 10);
         } while (!outcomes.isEmpty() && outcomes.getFirst() instanceof PromoteOutcome.Rejected);
     }

@@ -142,7 +142,7 @@ final class KeptTopicsTest {
     }
 
     @Test
-    void so_many_searches_run_at_a_time_and_one_more_is_refused() {
+    void so_many_searches_run_at_a_time_and_one_more_is_rejected() {
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");
         for (int hour = 0; hour < 2; hour++) writeForAnHour();

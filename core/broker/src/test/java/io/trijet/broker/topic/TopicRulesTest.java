@@ -54,7 +54,7 @@ class TopicRulesTest {
 
     @ParameterizedTest
     @CsvSource({"a=1", "+a", "+=1", "-", "-a=1", "~"})
-    void attributes_written_otherwise_are_refused(String change) {
+    void attributes_written_otherwise_are_rejected(String change) {
         assertThat(TopicRules.change(change)).isEmpty();
     }
 }

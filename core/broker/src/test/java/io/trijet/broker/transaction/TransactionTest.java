@@ -159,7 +159,7 @@ class TransactionTest {
     }
 
     @Test
-    void a_decision_for_another_groups_message_is_refused() {
+    void a_decision_for_another_groups_message_is_rejected() {
         world.createTopic("orders", 1);
         var sent = world.send("orders", 0, "order", half("k1"));
         var wrong = Fields.builder()
@@ -203,7 +203,7 @@ class TransactionTest {
         assertThat(check.fields().get("tranStateTableOffset"))
                 .isEqualTo(sent.fields().get("queueOffset"));
         assertThat(check.fields().get("offsetMsgId")).isEqualTo(sent.fields().get("msgId"));
-        assertThat(check.fields().get("bname")).isEqualTo(ConsumerWorld.GROUP);
+        assertThat(check.fields().get("bname")).isEqualTo(ConsumerWorld.SHARD);
         var message = MessageCodec.decode(check.body(), 0);
         assertThat(message.topic()).isEqualTo("orders");
         assertThat(ConsumerWorld.text(message)).isEqualTo("order");

@@ -71,7 +71,7 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void what_is_new_is_refused_until_the_upgrade_of_all_nodes_is_finished() {
+    void what_is_new_is_rejected_until_the_upgrade_of_all_nodes_is_finished() {
         var world = ConsumerWorld.ofOldVersion(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);
         for (int number = 0; number < 3; number++) {

@@ -423,7 +423,7 @@ final class BodiesTest {
     }
 
     @Test
-    void a_constant_that_there_is_not_by_name_is_the_default_and_by_place_is_refused() {
+    void a_constant_that_there_is_not_by_name_is_the_default_and_by_place_is_rejected() {
         assertThat(ConsumerRegistration.fromJson(Json.read("{\"groupName\":\"g\",\"messageModel\":\"UNKNOWN\"}"))
                         .model())
                 .isEqualTo(MessageModel.CLUSTERING);

@@ -61,7 +61,7 @@ final class JsonTest {
                 "{a:1}",
                 "\"\\q\""
             })
-    void broken_text_is_refused(String text) {
+    void broken_text_is_rejected(String text) {
         assertThatThrownBy(() -> Json.read(text)).isInstanceOf(MalformedJsonException.class);
     }
 

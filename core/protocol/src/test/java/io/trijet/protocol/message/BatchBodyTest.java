@@ -43,7 +43,7 @@ final class BatchBodyTest {
     }
 
     @Test
-    void too_many_messages_and_none_are_refused() {
+    void too_many_messages_and_none_are_rejected() {
         assertThatThrownBy(() -> BatchBody.split(MemorySegment.ofArray(official()), 1))
                 .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining("more than 1");

@@ -16,7 +16,7 @@ final class DelayTest {
 
     @ParameterizedTest
     @CsvSource({"TIMER_DELAY_SEC, 2, 3000", "TIMER_DELAY_MS, 2, 1002", "TIMER_DELIVER_MS, 1001, 1001"})
-    void a_time_is_told_in_three_ways(String name, String value, long due) {
+    void a_time_is_reported_in_three_ways(String name, String value, long due) {
         assertThat(of(Map.of(name, value))).isEqualTo(new Delay.Until(due));
     }
 

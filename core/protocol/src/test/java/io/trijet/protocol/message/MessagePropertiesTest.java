@@ -80,7 +80,7 @@ final class MessagePropertiesTest {
     }
 
     @Test
-    void separators_in_names_or_values_are_refused() {
+    void separators_in_names_or_values_are_rejected() {
         assertThatThrownBy(() -> KEYS_AND_TAGS.with("a", "b\u0001c")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> KEYS_AND_TAGS.with("a\u0002", "b")).isInstanceOf(IllegalArgumentException.class);
     }

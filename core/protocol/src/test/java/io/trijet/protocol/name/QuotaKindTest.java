@@ -38,7 +38,7 @@ class QuotaKindTest {
 
     @ParameterizedTest
     @CsvSource({"0", "-1", "1.5", "10/m", "10MB", "''", "many", "1000000000001", "9999999999999999"})
-    void other_rates_of_messages_are_refused_with_what_is_expected(String text) {
+    void other_rates_of_messages_are_rejected_with_what_is_expected(String text) {
         assertThatThrownBy(() -> MESSAGES_IN.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")
@@ -47,7 +47,7 @@ class QuotaKindTest {
 
     @ParameterizedTest
     @CsvSource({"1001GB", "10Mb/s/s", "10XB", "50Mb/s", "50Mbit/s", "50Mbps"})
-    void other_rates_of_bytes_are_refused(String text) {
+    void other_rates_of_bytes_are_rejected(String text) {
         assertThatThrownBy(() -> BYTES_IN.parse(text)).hasMessageContaining("10MB/s");
     }
 

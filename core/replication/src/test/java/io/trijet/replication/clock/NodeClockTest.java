@@ -224,7 +224,7 @@ final class NodeClockTest {
     }
 
     @Test
-    void members_that_do_not_tell_their_time_are_nobody_to_compare_with() {
+    void members_that_do_not_report_their_time_are_nobody_to_compare_with() {
         var machine = machine();
         machine.clock().setWall(DAY_MILLIS);
         var clock = start(machine, 3);

@@ -54,7 +54,7 @@ final class ObservedTimeTest {
     }
 
     @Test
-    void messages_about_clocks_are_read_back_and_others_refused() {
+    void messages_about_clocks_are_read_back_and_others_rejected() {
         for (var message : List.of(
                 new ClockMessage(true, -5, 0, OptionalLong.empty()),
                 new ClockMessage(false, 7, 1_700_000_000_000L, OptionalLong.of(1_600_000_000_000L)))) {

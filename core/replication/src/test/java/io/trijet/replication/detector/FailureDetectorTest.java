@@ -166,7 +166,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void changes_are_told_in_order_on_the_lane_that_asked() {
+    void changes_are_reported_in_order_on_the_lane_that_asked() {
         var cluster = ReplicatedShard.running(8, ReplicationMode.ASYNC, 3);
         cluster.run(SECOND);
         var heard = new ArrayList<String>();
@@ -206,7 +206,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void a_heartbeat_tells_of_a_bounded_number_of_shards() {
+    void a_heartbeat_reports_a_bounded_number_of_shards() {
         var max = new NodeHeartbeat(
                 NodeHeartbeat.Intent.YIELDS,
                 2,
@@ -223,7 +223,7 @@ final class FailureDetectorTest {
     }
 
     @Test
-    void what_a_member_says_of_the_leaders_is_heard_as_long_as_it_is_alive() {
+    void what_a_member_says_of_the_leaders_is_received_as_long_as_it_is_alive() {
         var cluster = ReplicatedShard.running(10, ReplicationMode.ASYNC, 3);
         var leader = new LeaderClaim(5, Optional.of(cluster.member(1).id()));
         cluster.member(2).detector().claim(() -> List.of(leader, new LeaderClaim(7, Optional.empty())));

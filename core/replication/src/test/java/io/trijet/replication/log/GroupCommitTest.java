@@ -67,7 +67,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void after_a_small_force_the_next_begins_at_once() {
+    void after_a_small_fsync_the_next_begins_at_once() {
         write(GroupCommit.GATHER_FROM_BYTES - 8);
         write(64);
         settle();
@@ -76,7 +76,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void after_a_large_force_the_next_carries_what_was_written_in_the_meantime() {
+    void after_a_large_fsync_the_next_carries_what_was_written_in_the_meantime() {
         write(GroupCommit.GATHER_FROM_BYTES);
         for (int i = 0; i < 19; i++) {
             write(64);
@@ -88,7 +88,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void what_is_put_off_is_shipped_when_its_force_begins() {
+    void what_is_put_off_is_shipped_when_its_fsync_begins() {
         write(GroupCommit.GATHER_FROM_BYTES);
         long fsynced = log.end();
         assertThat(commit.isPutOff(fsynced)).isFalse();
@@ -101,7 +101,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void a_follower_forces_at_once_what_its_leader_has_gathered() {
+    void a_follower_fsyncs_at_once_what_its_leader_has_gathered() {
         leads = false;
         gatherFor(Duration.ofHours(1));
         write(GroupCommit.GATHER_FROM_BYTES);
@@ -134,7 +134,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void once_stopped_it_forces_nothing_more() {
+    void once_stopped_it_fsyncs_nothing_more() {
         write(GroupCommit.GATHER_FROM_BYTES);
         long fsynced = log.end();
         write(64);
@@ -145,7 +145,7 @@ final class GroupCommitTest {
     }
 
     @Test
-    void a_disk_that_fails_while_a_force_is_put_off_is_told() throws IOException {
+    void a_disk_that_fails_while_an_fsync_is_put_off_is_reported() throws IOException {
         write(GroupCommit.GATHER_FROM_BYTES);
         write(64);
         node.lane("g").run(() -> {

@@ -61,7 +61,7 @@ final class SnapshotInstallTest {
     /// The checkpoint is younger than what is kept: were its log to begin there, whatever is kept would be lost
     /// with the others, one after the other, though none of them lost anything while another one was away.
     @Test
-    void a_installed_replica_gets_all_of_the_log_that_is_kept() {
+    void an_installed_replica_gets_all_of_the_log_that_is_kept() {
         var cluster = withoutBeginning(15);
         cluster.member(1).start();
         cluster.awaitInSync(0);
@@ -75,7 +75,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_installed_replica_counts_only_once_its_log_has_come_to_its_state() {
+    void an_installed_replica_counts_only_once_its_log_has_come_to_its_state() {
         var cluster = withoutBeginning(16);
         cluster.member(2).node.kill();
         cluster.run(SECOND);
@@ -233,7 +233,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_installed_replica_is_told_its_state_again_until_its_broker_has_a_checkpoint() {
+    void an_installed_replica_is_given_its_state_again_until_its_broker_has_a_checkpoint() {
         var cluster = withoutBeginning(5);
         var installed = cluster.member(1);
         installed.start();
@@ -267,7 +267,7 @@ final class SnapshotInstallTest {
     }
 
     @Test
-    void a_checkpoint_that_is_too_large_is_refused_and_said() {
+    void a_checkpoint_that_is_too_large_is_rejected_and_said() {
         var limits = new ReplicationConfig.Limits(1 << 20, 64 * 1024, 19_999);
         var normal = ReplicatedShard.config(FlushMode.SYNC);
         var cluster = withoutBeginning(new ReplicatedShard(

@@ -26,7 +26,7 @@ class SnapshotReceiverTest {
     }
 
     @Test
-    void a_larger_one_is_refused_with_the_key_to_set() {
+    void a_larger_one_is_rejected_with_the_key_to_set() {
         assertThat(take(11, 0, 6))
                 .isEqualTo(new SnapshotReceiver.Taken.Rejected(
                         "the checkpoint has 11 bytes, but at most 10 are accepted: raise checkpoint-bytes"));

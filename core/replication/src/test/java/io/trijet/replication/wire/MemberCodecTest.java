@@ -145,7 +145,7 @@ final class MemberCodecTest {
     }
 
     @Test
-    void a_long_history_is_told_from_its_end() {
+    void a_long_history_is_reported_from_its_end() {
         var terms = new ArrayList<TermStart>();
         for (int i = 0; i < MemberCodec.MAX_TERMS + 1; i++) terms.add(new TermStart(i + 1, i));
         assertThat(MemberCodec.latest(terms)).hasSize(MemberCodec.MAX_TERMS);

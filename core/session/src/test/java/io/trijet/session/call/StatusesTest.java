@@ -21,7 +21,7 @@ final class StatusesTest {
         ResponseCode.NO_MESSAGE + ", INVALID_RECEIPT_HANDLE",
         ResponseCode.SYSTEM_ERROR + ", INTERNAL_SERVER_ERROR"
     })
-    void a_refusal_keeps_its_words(int code, Code expected) {
+    void a_rejection_keeps_its_words(int code, Code expected) {
         assertThat(Statuses.of(Response.reject(code, "why"))).isEqualTo(Statuses.of(expected, "why"));
     }
 

@@ -51,7 +51,7 @@ final class MessageRulesTest {
     }
 
     @Test
-    void what_rocketmq_refuses_is_refused_with_its_code() {
+    void what_rocketmq_rejects_is_rejected_with_its_code() {
         assertThat(codeOf(SystemProperties.Builder::clearMessageId)).isEqualTo(Code.ILLEGAL_MESSAGE_ID);
         assertThat(codeOf(system -> system.setTag("a|b"))).isEqualTo(Code.ILLEGAL_MESSAGE_TAG);
         assertThat(codeOf(system -> system.setTag("a\tb"))).isEqualTo(Code.ILLEGAL_MESSAGE_TAG);

@@ -12,7 +12,7 @@ final class AppendLatencyTest {
     private final AppendLatency times = new AppendLatency(5);
 
     @Test
-    void times_are_counted_by_length_and_told_once_their_minute_is_over() {
+    void times_are_counted_by_length_and_reported_once_their_minute_is_over() {
         for (long millis : new long[] {0, 1, 9, 10, 9_999, 10_000, 70_000}) times.add(millis * MILLI, 5);
         assertThat(times.lastMinute(MINUTE)).containsOnly(0);
         assertThat(times.lastMinute(5 + MINUTE)).containsExactly(1, 2, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2);

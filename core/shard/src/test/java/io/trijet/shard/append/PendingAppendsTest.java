@@ -13,7 +13,7 @@ class PendingAppendsTest {
     private final PendingAppends waiting = new PendingAppends(10_000, 1_000_000);
 
     @Test
-    void waiters_are_told_in_log_order_once_the_log_is_safe_past_their_record() {
+    void waiters_are_reported_in_log_order_once_the_log_is_safe_past_their_record() {
         add(100, 0);
         add(200, 0);
         add(300, 0);
@@ -39,7 +39,7 @@ class PendingAppendsTest {
     }
 
     @Test
-    void who_waits_too_long_is_told_by_where_the_record_ends() {
+    void who_waits_too_long_is_notified_by_where_the_record_ends() {
         add(100, 10);
         add(200, 20);
         add(300, 30);
@@ -69,7 +69,7 @@ class PendingAppendsTest {
     }
 
     @Test
-    void a_waiter_may_add_another_while_it_is_told() {
+    void a_waiter_may_add_another_while_it_is_notified() {
         waiting.add(100, 0, 1, outcome -> add(200, 0));
 
         waiting.safe(150, _ -> {});

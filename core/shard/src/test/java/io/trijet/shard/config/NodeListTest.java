@@ -73,7 +73,7 @@ final class NodeListTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1 voter", "1 voter,10.0.0.1:1,", "1 king,10.0.0.1:1,n0", "1 voter,nowhere,n0"})
-    void another_text_is_refused(String text) {
+    void another_text_is_rejected(String text) {
         assertThatThrownBy(() -> NodeList.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 

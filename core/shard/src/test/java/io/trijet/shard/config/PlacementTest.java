@@ -170,7 +170,7 @@ final class PlacementTest {
     @ValueSource(
             strings = {"", "copies=", "copies=3", "copies=:1", "copies=3:", "copies=3:x", "copies=-1:7", "copies=3:0,-7"
             })
-    void another_text_is_refused(String text) {
+    void another_text_is_rejected(String text) {
         assertThatThrownBy(() -> Placement.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -47,7 +47,7 @@ class ForwardedMessageTest {
     }
 
     @Test
-    void bytes_that_are_no_envelope_are_told() {
+    void bytes_that_are_no_envelope_are_reported() {
         var request = whole(new ForwardedMessage.Request(1, 2, 0, 10, new Address("h", 1), MemorySegment.NULL));
         for (int length = 0; length < ForwardedMessage.HEAD_BYTES + 12; length++)
             assertThat(ForwardedMessage.decode(request.asSlice(0, length)))

@@ -39,7 +39,7 @@ class LeaderShareTest {
         "1, 000,       -1",
         "5, 01114,      3"
     })
-    void the_last_group_goes_that_others_are_preferred_to_lead(int nodes, String leaders, int goes) {
+    void the_last_shard_goes_that_others_are_preferred_to_lead(int nodes, String leaders, int goes) {
         var config = config(nodes, leaders.length());
         var leads = new ShardLeaders(0);
         for (int i = 0; i < leaders.length(); i++) {

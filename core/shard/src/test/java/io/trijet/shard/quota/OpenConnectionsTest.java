@@ -17,7 +17,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void one_more_than_may_be_open_is_refused_until_another_closes() {
+    void one_more_than_may_be_open_is_rejected_until_another_closes() {
         assertThat(open.heard(port(1), 2, 0)).isEqualTo(NEW);
         assertThat(open.heard(port(2), 2, 0)).isEqualTo(NEW);
         assertThat(open.heard(port(3), 2, 0)).isEqualTo(TOO_MANY);

@@ -48,7 +48,7 @@ class ClientAddressesTest {
     }
 
     @Test
-    void a_member_has_the_addresses_that_it_told_or_one_for_all() {
+    void a_member_has_the_addresses_that_it_reported_or_one_for_all() {
         var addresses = addresses(OWN);
         addresses.connected(OTHER);
         assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());

@@ -31,7 +31,7 @@ class KnownLeadersTest {
     }
 
     @Test
-    void who_hears_no_leader_says_nothing() {
+    void who_receives_from_no_leader_says_nothing() {
         assertThat(reported(3, claim(5, ""), claim(4, "n1"))).isEqualTo("n1");
         assertThat(reported(3)).isEqualTo("nobody");
     }

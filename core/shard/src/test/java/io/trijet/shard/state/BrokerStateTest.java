@@ -94,7 +94,7 @@ class BrokerStateTest {
     }
 
     @Test
-    void an_unknown_change_is_refused_with_what_to_do() {
+    void an_unknown_change_is_rejected_with_what_to_do() {
         var bytes = MemorySegment.ofArray(new byte[] {99, 0, 0});
 
         assertThatThrownBy(() -> StateChangeCodec.decode(bytes))
@@ -188,7 +188,7 @@ class BrokerStateTest {
     }
 
     @Test
-    void a_commit_is_ignored_until_the_consumer_was_told_of_a_reset() {
+    void a_commit_is_ignored_until_the_consumer_was_notified_of_a_reset() {
         var state = new BrokerState();
         state = state.after(new StateChange.OffsetsReset(List.of(new GroupOffset("g", QUEUE, 5))));
         state = state.after(new StateChange.OffsetsCommitted(List.of(new GroupOffset("g", QUEUE, 90))));

@@ -23,7 +23,7 @@ class SharedCatalogTest {
     }
 
     @Test
-    void each_change_is_told_once_and_that_all_is_known_too() {
+    void each_change_is_reported_once_and_that_all_is_known_too() {
         catalog.show(with("A"), 100, false);
         catalog.show(with("A"), 120, false);
         assertThat(catalog.isKnown()).isFalse();
@@ -35,7 +35,7 @@ class SharedCatalogTest {
     }
 
     @Test
-    void it_is_told_that_there_is_no_topic() {
+    void it_is_notified_that_there_is_no_topic() {
         catalog.show(Catalog.EMPTY, 100, true);
 
         assertThat(reported).containsExactly(0);

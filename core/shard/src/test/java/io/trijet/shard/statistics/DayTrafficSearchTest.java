@@ -49,7 +49,7 @@ final class DayTrafficSearchTest {
     }
 
     @Test
-    void a_thousand_of_each_are_told() {
+    void a_thousand_of_each_are_reported() {
         for (int i = 0; i <= DayTrafficSearch.MAX; i++) statistics.put("t" + i, 1, i + 1);
         assertThat(found().topics())
                 .hasSize(DayTrafficSearch.MAX)

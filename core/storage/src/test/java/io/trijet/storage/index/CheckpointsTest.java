@@ -202,7 +202,7 @@ final class CheckpointsTest {
     }
 
     @Test
-    void a_failed_force_is_told_and_the_checkpoint_does_not_count() throws IOException {
+    void a_failed_fsync_is_reported_and_the_checkpoint_does_not_count() throws IOException {
         var checkpoints = open();
         node.disk().faults().failFsyncs(name -> name.contains("checkpoints"), 1);
         save(checkpoints, 10);

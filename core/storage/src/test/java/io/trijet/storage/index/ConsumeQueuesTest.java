@@ -361,7 +361,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_gap_in_a_queue_is_refused() throws IOException {
+    void a_gap_in_a_queue_is_rejected() throws IOException {
         var queues = open();
         feed(queues, 20);
         assertThatThrownBy(() -> queues.append(key(0), 9, entry(45)))
@@ -370,7 +370,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_failed_force_of_the_index_is_told() throws IOException {
+    void a_failed_fsync_of_the_index_is_reported() throws IOException {
         var queues = open();
         feed(queues, 15);
         world.runFor(1_000_000_000);
@@ -382,7 +382,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void a_failed_force_of_the_oldest_run_is_told() throws IOException {
+    void a_failed_fsync_of_the_oldest_run_is_reported() throws IOException {
         var queues = open();
         node.disk().faults().failFsyncs(name -> name.contains("queues/"), 1);
         feed(queues, 15);
@@ -392,7 +392,7 @@ final class ConsumeQueuesTest {
     }
 
     @Test
-    void runs_that_wait_for_their_force_are_few() throws IOException {
+    void runs_that_wait_for_their_fsync_are_few() throws IOException {
         node.disk().fsyncTakes(1_000_000_000, 1_000_000_001);
         var queues = open();
         feed(queues, 105);

@@ -186,7 +186,7 @@ final class MergedRunsTest {
     }
 
     @Test
-    void a_damaged_file_is_left_as_it_is_and_whoever_asks_for_it_hears_so() throws IOException {
+    void a_damaged_file_is_left_as_it_is_and_whoever_asks_for_it_learns_so() throws IOException {
         var queues = queues();
         ConsumeQueuesTest.feed(queues, 110);
         settle();

@@ -73,7 +73,7 @@ final class RecordLayoutTest {
     }
 
     @Test
-    void a_record_at_another_position_is_refused() {
+    void a_record_at_another_position_is_rejected() {
         write(0, RecordKind.MESSAGES, "hello", 4096, 5);
         assertThatThrownBy(
                         () -> RecordReader.trusting(bytes.asSlice(0, 40), 4104).next())
@@ -82,7 +82,7 @@ final class RecordLayoutTest {
     }
 
     @Test
-    void a_record_that_follows_another_one_is_refused() throws CorruptRecordException {
+    void a_record_that_follows_another_one_is_rejected() throws CorruptRecordException {
         write(0, RecordKind.MESSAGES, "hello", 0, 5);
         write(40, RecordKind.MESSAGES, "world", 40, 99);
         var records = RecordReader.verifying(bytes.asSlice(0, 80), 0);
@@ -91,7 +91,7 @@ final class RecordLayoutTest {
     }
 
     @Test
-    void a_cut_record_is_refused_at_every_length() {
+    void a_cut_record_is_rejected_at_every_length() {
         write(0, RecordKind.MESSAGES, "hello", 0, 5);
         for (int length = 1; length < 40; length++) {
             var cut = bytes.asSlice(0, length);

@@ -113,7 +113,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void a_listener_that_has_heard_only_a_state_misses_nothing_either() throws Exception {
+    void a_listener_that_has_received_only_a_state_misses_nothing_either() throws Exception {
         serve(LIMITS);
         stream.publish(state(42));
         long last = Long.parseLong(listen(Optional.empty()).next().id());
@@ -124,7 +124,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void one_that_missed_more_than_is_kept_is_told_where_it_begins_again() throws Exception {
+    void one_that_missed_more_than_is_kept_is_notified_where_it_begins_again() throws Exception {
         serve(LIMITS);
         for (int i = 0; i < EventLog.KEPT + 1; i++) happen("number " + i);
         var reader = listen(Optional.of(1_000L));
@@ -144,7 +144,7 @@ final class EventStreamTest {
     }
 
     @Test
-    void as_many_listen_as_may_and_one_more_is_refused_until_one_goes() throws Exception {
+    void as_many_listen_as_may_and_one_more_is_rejected_until_one_goes() throws Exception {
         serve(LIMITS);
         listening();
         var second = listening();

@@ -114,7 +114,7 @@ final class PageTest {
     }
 
     @Test
-    void the_wrong_method_is_told_which_is_right() throws Exception {
+    void the_wrong_method_gets_the_right_one_in_its_error() throws Exception {
         var answer = ask("GET", "/v1/nodes/n1/stop");
         assertThat(answer.statusCode()).isEqualTo(405);
         assertThat(header(answer, "Allow")).isEqualTo("POST");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class WatchTest {
     @Test
-    void what_the_producer_suffered_is_told_once_a_second_and_outages_with_their_length() {
+    void what_the_producer_suffered_is_reported_once_a_second_and_outages_with_their_length() {
         var meter =
                 new SendMeter.Look(3, 2, Optional.empty(), Optional.empty(), List.of(new SendMeter.Outage(5_700, 700)));
         assertThat(Watch.happenings(meter, 6_000))

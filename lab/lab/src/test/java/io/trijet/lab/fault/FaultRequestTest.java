@@ -39,7 +39,7 @@ final class FaultRequestTest {
                 "{'node':'n0'}; 'kind'; {\"kind\":\"pause\"}",
             },
             quoteCharacter = '`')
-    void what_it_does_not_take_is_refused_and_not_passed_over(String json, String named, String hint) {
+    void what_it_does_not_take_is_rejected_and_not_passed_over(String json, String named, String hint) {
         assertThatThrownBy(() -> request(json.replace('\'', '"')))
                 .asInstanceOf(type(LabProblem.class))
                 .satisfies(problem -> assertThat(problem.status()).isEqualTo(400))

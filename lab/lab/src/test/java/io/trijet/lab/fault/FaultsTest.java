@@ -142,7 +142,7 @@ final class FaultsTest {
 
     @ParameterizedTest
     @CsvSource({"cut, n0, ''", "cut, n0, n0", "cut, n0, n7", "cut, n7, n0", "melt, n0, ''"})
-    void what_makes_no_sense_or_cannot_be_done_is_refused(String kind, String node, String peer) {
+    void what_makes_no_sense_or_cannot_be_done_is_rejected(String kind, String node, String peer) {
         assertThatThrownBy(() -> faults.inject(request(kind, node, peer))).isInstanceOf(LabProblem.class);
         assertThat(faults.active()).isEmpty();
     }
@@ -166,7 +166,7 @@ final class FaultsTest {
     }
 
     @Test
-    void as_many_faults_as_may_are_active_and_one_more_is_refused() throws Exception {
+    void as_many_faults_as_may_are_active_and_one_more_is_rejected() throws Exception {
         for (int i = 0; i < ActiveFaults.MAXIMUM_ACTIVE; i++) faults.inject(request("cut", "n0", "n1"));
         assertThatThrownBy(() -> faults.inject(request("cut", "n0", "n1")))
                 .isInstanceOf(LabProblem.class)

@@ -165,7 +165,7 @@ final class LabAccessTest {
         "127.0.0.2, http://127.0.0.2:8070",
         "10.1.2.3, http://10.1.2.3:8070",
     })
-    void the_address_that_is_told_is_one_that_answers(String listen, String url) throws Exception {
+    void the_address_that_is_reported_is_one_that_answers(String listen, String url) throws Exception {
         var entrance = new ListenAddress(listen, Optional.empty());
         assertThat(entrance.url(8070)).isEqualTo(url);
         var source = new RequestSource(url.substring("http://".length()), "", "", false);
@@ -194,7 +194,7 @@ final class LabAccessTest {
     }
 
     @Test
-    void a_token_that_is_one_character_too_short_is_refused() throws Exception {
+    void a_token_that_is_one_character_too_short_is_rejected() throws Exception {
         var file = Files.writeString(directory.resolve("token"), TOKEN.substring(1));
         assertThatThrownBy(() -> ListenAddress.of("0.0.0.0", Optional.of(file), false))
                 .isInstanceOf(ClusterException.class)

@@ -24,7 +24,7 @@ final class ParametersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[1,2]", "\"x\"", "5", "null", "{\"count\":5", "{} x"})
-    void what_is_no_object_is_refused(String text) {
+    void what_is_no_object_is_rejected(String text) {
         assertThatThrownBy(() -> Parameters.parse(text))
                 .asInstanceOf(type(LabProblem.class))
                 .satisfies(problem -> assertThat(problem.status()).isEqualTo(400));

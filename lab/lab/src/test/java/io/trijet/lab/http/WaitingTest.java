@@ -26,7 +26,7 @@ final class WaitingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3601", "-1", "soon", ""})
-    void nonsense_is_refused_with_what_would_be_right(String word) {
+    void nonsense_is_rejected_with_what_would_be_right(String word) {
         assertThatThrownBy(() -> parse(word))
                 .isInstanceOfSatisfying(
                         LabProblem.class, problem -> assertThat(problem.hint()).contains("from 0 to 3600"));

@@ -75,7 +75,7 @@ final class OperationsTest {
     }
 
     @Test
-    void progress_is_told_when_it_changed() throws Exception {
+    void progress_is_reported_when_it_changed() throws Exception {
         var gate = new CountDownLatch(1);
         var ready = new CountDownLatch(1);
         var percent = new AtomicInteger(40);
@@ -97,7 +97,7 @@ final class OperationsTest {
     }
 
     @Test
-    void what_is_done_now_is_told_and_seen_by_who_looks_at_all() throws Exception {
+    void what_is_done_now_is_reported_and_seen_by_who_looks_at_all() throws Exception {
         var first = operations.start("verify", "reading", _ -> "x");
         end(first.id());
         var gate = new CountDownLatch(1);
@@ -116,7 +116,7 @@ final class OperationsTest {
     }
 
     @Test
-    void as_many_run_as_may_and_one_more_is_refused() throws Exception {
+    void as_many_run_as_may_and_one_more_is_rejected() throws Exception {
         var gate = new CountDownLatch(1);
         var running = new ArrayList<String>();
         for (int i = 0; i < Operations.MAXIMUM_RUNNING; i++)

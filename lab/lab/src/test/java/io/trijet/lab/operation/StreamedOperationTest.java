@@ -94,7 +94,7 @@ final class StreamedOperationTest {
     }
 
     @Test
-    void whoever_reads_hears_that_it_was_cancelled() throws Exception {
+    void whoever_reads_learns_that_it_was_cancelled() throws Exception {
         try (var answer = begin()) {
             readTo(answer, '\n');
             operations.cancel(operation().id());

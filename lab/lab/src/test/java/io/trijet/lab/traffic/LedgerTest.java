@@ -71,7 +71,7 @@ final class LedgerTest {
     }
 
     @Test
-    void damage_before_the_last_line_is_refused() throws IOException {
+    void damage_before_the_last_line_is_rejected() throws IOException {
         try (var ledger = Ledger.open(file())) {
             ledger.append(entries(0, 3));
         }

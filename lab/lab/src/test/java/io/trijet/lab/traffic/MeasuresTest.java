@@ -12,7 +12,7 @@ final class MeasuresTest {
     private final SendMeter meter = new SendMeter();
 
     @Test
-    void a_look_tells_what_came_of_the_sends_and_begins_anew() {
+    void a_look_reports_what_came_of_the_sends_and_begins_anew() {
         meter.acknowledged("broker-a", TimeUnit.MILLISECONDS.toNanos(2), 1_000);
         meter.notAcknowledged(AckStatus.FAILED);
         meter.notAcknowledged(AckStatus.UNKNOWN);

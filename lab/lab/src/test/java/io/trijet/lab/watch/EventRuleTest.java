@@ -31,7 +31,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void an_election_is_told_with_its_own_time_and_once() {
+    void an_election_is_reported_with_its_own_time_and_once() {
         var looks = new Looks(ClusterMode.RAFT).says("n0", leader(7, "900 leads 7", "910 safe 7"));
         assertThat(happened(looks, 1_000))
                 .extracting(Draft::kind, Draft::atMillis)
@@ -85,7 +85,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void changes_that_share_a_millisecond_are_all_told() {
+    void changes_that_share_a_millisecond_are_all_reported() {
         happened(Looks.healthy().says("n0", leader(1, "900 leads 1")), 1_000);
         assertThat(happened(Looks.healthy().says("n0", leader(1, "900 leads 1", "900 safe 1")), 1_500))
                 .extracting(Draft::kind)
@@ -93,7 +93,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void what_a_node_tells_after_its_restart_is_new() {
+    void what_a_node_reports_after_its_restart_is_new() {
         happened(Looks.healthy().says("n0", leader(1, "900 leads 1")), 1_000);
         var again = Looks.healthy().process("n0", "running", 2).says("n0", leader(3, "5000 leads 3"));
         assertThat(happened(again, 5_500))
@@ -127,7 +127,7 @@ final class EventRuleTest {
     }
 
     @Test
-    void who_leaves_the_replicas_in_sync_and_comes_back_is_told() {
+    void who_leaves_the_replicas_in_sync_and_comes_back_is_reported() {
         happened(Looks.healthy(), 1_000);
         assertThat(happened(Looks.healthy().leads("n0", 1, "n0", "n1"), 1_500))
                 .singleElement()

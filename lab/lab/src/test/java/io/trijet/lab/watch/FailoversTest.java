@@ -179,7 +179,7 @@ final class FailoversTest {
     }
 
     @Test
-    void when_a_node_gets_its_group_back_the_switch_before_it_stays_the_last_one_told() {
+    void when_a_node_gets_its_shard_back_the_switch_before_it_stays_the_last_one_reported() {
         ledByN0();
         failovers.fault("n0", "died", 1_000);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2", "1095 safe 2")));

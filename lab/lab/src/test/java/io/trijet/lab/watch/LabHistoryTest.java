@@ -17,7 +17,7 @@ final class LabHistoryTest {
     }
 
     @Test
-    void of_two_faults_of_a_node_it_is_told_which_is_healed() {
+    void of_two_faults_of_a_node_the_healed_one_is_reported() {
         var slow = fault("1", "n0 is heard late");
         history.broken(slow);
         history.broken(fault("2", "n0 has a slow disk"));

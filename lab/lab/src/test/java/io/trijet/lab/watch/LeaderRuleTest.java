@@ -44,7 +44,7 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void a_deposed_leader_that_has_not_heard_of_it_is_not_told() {
+    void a_deposed_leader_that_has_not_learned_of_it_is_not_notified() {
         var looks = Looks.healthy().leads("n1", 2, "n1", "n2");
         assertThat(leader(looks, 1_000)).contains("n1");
     }
@@ -63,7 +63,7 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void a_group_has_at_most_one_row_that_says_leader() {
+    void a_shard_has_at_most_one_row_that_says_leader() {
         var looks = Looks.healthy().leads("n1", 2, "n1", "n2");
         leader(looks, 1_000);
         assertThat(ShardRule.shards(snapshot)).singleElement().satisfies(shard -> {
@@ -87,7 +87,7 @@ final class LeaderRuleTest {
     }
 
     @Test
-    void a_dead_leaders_log_is_as_long_as_it_said_last_not_as_its_successor_heard_before() {
+    void a_dead_leaders_log_is_as_long_as_it_said_last_not_as_its_successor_received_before() {
         var looks = Looks.healthy();
         leader(looks, 1_000);
         looks.process("n0", "stopped", 1).leadsAt(100, "n1", 2, "n1", "n2");

@@ -31,7 +31,7 @@ final class MemoryTest {
     }
 
     @Test
-    void as_many_as_may_are_kept_and_whoever_missed_one_more_is_told() {
+    void as_many_as_may_are_kept_and_whoever_missed_one_more_is_notified() {
         happen(EventLog.KEPT);
         assertThat(eventLog.after(5_000).isWhole()).isTrue();
         happen(1);

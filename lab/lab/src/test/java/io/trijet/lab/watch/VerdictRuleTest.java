@@ -80,7 +80,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_drained_node_is_told_and_counts_for_no_majority() {
+    void a_drained_node_is_reported_and_counts_for_no_majority() {
         var looks = Looks.healthy().drains("n2").follows("n2", 1);
         assertThat(verdict(looks).text())
                 .isEqualTo("Degraded: n2 is drained and does not count toward a quorum until it is restarted."
@@ -93,7 +93,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_healthy_cluster_tells_how_many_are_in_sync_and_what_the_last_switch_cost() {
+    void a_healthy_cluster_reports_how_many_are_in_sync_and_what_the_last_switch_cost() {
         var snapshot = ClusterSnapshot.nothing(0).next(Looks.healthy().at(1_000));
         assertThat(verdict(snapshot, Optional.empty()))
                 .isEqualTo(new State.Verdict(Level.HEALTHY, "Healthy: 3 of 3 in sync."));
@@ -156,7 +156,7 @@ final class VerdictRuleTest {
     }
 
     @Test
-    void a_node_that_refuses_clients_degrades_it_and_says_why() {
+    void a_node_that_rejects_clients_degrades_it_and_says_why() {
         var looks = Looks.healthy().shuts("n2", "no majority").follows("n2", 1);
         assertThat(verdict(looks).text())
                 .isEqualTo(

@@ -129,7 +129,7 @@ class ApiViewsTest {
     }
 
     @Test
-    void a_follower_tells_how_far_itself_and_the_leader_are_and_not_what_it_once_heard_of_others() {
+    void a_follower_reports_how_far_itself_and_the_leader_are_and_not_what_it_once_learned_of_others() {
         var leader = new NodeId("n1");
         var other = new NodeId("n2");
         var replicas = List.of(replica(SELF), replica(leader), replica(other));
@@ -173,7 +173,7 @@ class ApiViewsTest {
     }
 
     @Test
-    void the_size_of_a_topic_is_told_once_all_broker_names_know_that_of_their_messages() {
+    void the_size_of_a_topic_is_reported_once_all_broker_names_know_that_of_their_messages() {
         assertThat(ApiViews.topics(view())).extracting(TopicRow::bytes).containsOnly(Optional.empty());
         averages = Map.of("A", 100, "B", 1000);
         assertThat(ApiViews.topics(view()))

@@ -89,7 +89,7 @@ final class ChecksumRouteTest {
 
     /// What was sent so far is no document, so it must not look like a whole answer.
     @Test
-    void a_refusal_that_comes_late_breaks_the_answer_off() throws Exception {
+    void a_rejection_that_comes_late_breaks_the_answer_off() throws Exception {
         try (var socket = asked()) {
             var caller = caller();
             read(socket.getInputStream(), "1\r\n\n\r\n");

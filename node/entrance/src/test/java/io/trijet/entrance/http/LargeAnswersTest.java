@@ -21,7 +21,7 @@ final class LargeAnswersTest {
     }
 
     @Test
-    void one_request_above_the_limit_is_refused_and_a_failed_one_gives_its_turn_back() {
+    void one_request_above_the_limit_is_rejected_and_a_failed_one_gives_its_turn_back() {
         assertThatThrownBy(() -> during(3, MESSAGES, served::incrementAndGet))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.status()).isEqualTo(429));

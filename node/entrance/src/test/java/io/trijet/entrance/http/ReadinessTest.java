@@ -81,7 +81,7 @@ class ReadinessTest {
     }
 
     @Test
-    void a_ready_node_says_what_it_refuses_all_the_same() {
+    void a_ready_node_says_what_it_rejects_all_the_same() {
         rejections = List.of(new Rejection(Rejection.Kind.SENDS, "the disk is full"));
         var health = Health.of(reasons(), Optional.of(view()), List.of("the certificate expires"));
         assertThat(health.isReady()).isTrue();
@@ -119,7 +119,7 @@ class ReadinessTest {
     }
 
     @Test
-    void without_a_leader_only_nodes_that_are_not_heard_are_said_to_be_missing() {
+    void without_a_leader_only_nodes_that_are_silent_are_said_to_be_missing() {
         leader = Optional.empty();
         leaderless = Set.of("broker-a");
         assertThat(reasons())
@@ -142,7 +142,7 @@ class ReadinessTest {
     }
 
     @Test
-    void learners_among_themselves_are_not_told_to_delete_what_another_node_may_need() {
+    void learners_among_themselves_are_not_asked_to_delete_what_another_node_may_need() {
         leader = Optional.empty();
         hasCaughtUp = false;
         role = "learner";
@@ -163,7 +163,7 @@ class ReadinessTest {
     }
 
     @Test
-    void where_nobody_is_elected_an_operator_is_told_to_promote() {
+    void where_nobody_is_elected_an_operator_is_asked_to_promote() {
         mode = ReplicationMode.ASYNC;
         leader = Optional.empty();
         leaderless = Set.of("broker-a");
@@ -171,7 +171,7 @@ class ReadinessTest {
     }
 
     @Test
-    void who_refuses_clients_or_was_drained_is_not_ready() {
+    void who_rejects_clients_or_was_drained_is_not_ready() {
         isServing = false;
         assertThat(reasons()).singleElement().asString().contains("does not serve");
         portTrouble = Optional.of("the port is taken");

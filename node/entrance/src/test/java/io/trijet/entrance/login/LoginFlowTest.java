@@ -143,7 +143,7 @@ final class LoginFlowTest {
     }
 
     @Test
-    void a_token_of_another_log_in_is_refused() {
+    void a_token_of_another_log_in_is_rejected() {
         provider.change = claims -> claims.claim("nonce", "of another");
         assertThatThrownBy(this::logIn).hasMessageContaining("another login");
         provider.change = claims -> claims.claim("nonce", null);

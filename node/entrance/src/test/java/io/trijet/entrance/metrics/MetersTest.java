@@ -57,7 +57,7 @@ class MetersTest {
 
     /// A gauge that calls itself a counter could not be registered when it is first set.
     @Test
-    void each_metric_is_told_as_its_kind_says() throws Exception {
+    void each_metric_is_reported_as_its_kind_says() throws Exception {
         var kinds = Map.of("add", Kind.COUNTER, "set", Kind.GAUGE, "observe", Kind.HISTOGRAM);
         var known = Meters.known().stream()
                 .collect(Collectors.toMap(

@@ -86,7 +86,7 @@ class ViewMetricsTest {
     }
 
     @Test
-    void a_follower_tells_how_far_it_is_itself() {
+    void a_follower_reports_how_far_it_is_itself() {
         var view = view(new Leadership.Following(1, Optional.of(LEADER)));
 
         assertThat(peers(view, "trijet_replication_lag_bytes")).containsExactly("n0");
@@ -95,7 +95,7 @@ class ViewMetricsTest {
     }
 
     @Test
-    void a_leader_tells_how_far_each_is() {
+    void a_leader_reports_how_far_each_is() {
         var view = view(new Leadership.Leading(1));
 
         assertThat(peers(view, "trijet_replication_lag_bytes")).containsExactly("n0", "n1", "n2");
@@ -126,7 +126,7 @@ class ViewMetricsTest {
     }
 
     @Test
-    void gauges_without_a_label_tell_of_all_broker_names() {
+    void gauges_without_a_label_report_all_broker_names() {
         var view = view(List.of(
                 shard("broker-a", new Leadership.Leading(7), 100, new BrokerState(), List.of()),
                 shard("broker-b", new Leadership.Following(2, Optional.of(LEADER)), 30, new BrokerState(), List.of())));

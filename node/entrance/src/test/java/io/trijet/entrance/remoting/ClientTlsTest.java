@@ -133,7 +133,7 @@ final class ClientTlsTest {
     }
 
     @Test
-    void plain_text_is_refused_and_counted_where_tls_is_required() throws Exception {
+    void plain_text_is_rejected_and_counted_where_tls_is_required() throws Exception {
         int port = listen(TlsMode.ENFORCING, ClientAuth.NONE);
         requireEcho(secured(port, false), 100);
         assertThatThrownBy(() -> requireEcho(plain(port), 100)).isInstanceOf(IOException.class);
@@ -151,7 +151,7 @@ final class ClientTlsTest {
     }
 
     @Test
-    void a_client_that_must_leave_is_told_so_within_the_protocol() throws Exception {
+    void a_client_that_must_leave_is_notified_within_the_protocol() throws Exception {
         int port = listen(TlsMode.ENFORCING, ClientAuth.NONE);
         var secured = secured(port, false);
         requireEcho(secured, 100);

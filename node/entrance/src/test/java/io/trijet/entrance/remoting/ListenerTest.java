@@ -220,7 +220,7 @@ class ListenerTest {
     }
 
     @Test
-    void a_frame_that_is_too_long_is_refused_and_passed_over_without_being_kept() throws Exception {
+    void a_frame_that_is_too_long_is_rejected_and_passed_over_without_being_kept() throws Exception {
         var socket = connect();
         var out = socket.getOutputStream();
         out.write(request(RequestCode.SEND_MESSAGE_V2, 0, 1, "large", 10 * FRAME_LIMIT));
@@ -258,7 +258,7 @@ class ListenerTest {
     }
 
     @Test
-    void a_tls_greeting_is_told_apart() throws Exception {
+    void a_tls_greeting_is_distinguished() throws Exception {
         var socket = connect();
         socket.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02, 0x00, 0x01});
         assertThat(isClosed(socket)).isTrue();
@@ -361,7 +361,7 @@ class ListenerTest {
     }
 
     @Test
-    void shut_doors_close_every_connection_and_refuse_new_ones_until_they_are_opened() throws Exception {
+    void shutting_clients_out_closes_every_connection_and_refuses_new_ones_until_they_are_admitted() throws Exception {
         var first = connect();
         var second = connect();
         for (var socket : List.of(first, second)) {
@@ -405,7 +405,7 @@ class ListenerTest {
     }
 
     @Test
-    void an_answer_that_was_pushed_before_the_doors_shut_arrives() throws Exception {
+    void an_answer_that_was_pushed_before_clients_were_shut_out_arrives() throws Exception {
         handler = (frame, connection) -> {
             connection.push(frame);
             listener.shut();
@@ -476,7 +476,7 @@ class ListenerTest {
     }
 
     @Test
-    void doors_move_as_often_as_they_are_told_and_end_as_they_were_told_last() throws Exception {
+    void admission_changes_as_often_as_requested_and_ends_as_requested_last() throws Exception {
         for (int i = 0; i < 50; i++) {
             listener.shut();
             listener.open();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class ExpiryRuleTest {
     @Test
-    void an_operator_is_told_in_time_and_then_that_it_is_late() throws IOException {
+    void an_operator_is_notified_in_time_and_then_that_it_is_late() throws IOException {
         var certificate = TestCertificates.NODE.read().certificate();
         var begins = certificate.getNotBefore().toInstant();
         var ends = certificate.getNotAfter().toInstant();

@@ -65,7 +65,7 @@ final class NodeTlsTest {
     }
 
     @Test
-    void files_that_cannot_be_used_are_refused_with_a_sentence() throws IOException {
+    void files_that_cannot_be_used_are_rejected_with_a_sentence() throws IOException {
         var files = copyOf(TestCertificates.NODE);
         replace(TestCertificates.issue("other", List.of()).key(), files.key());
         assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))

@@ -20,7 +20,7 @@ final class BackgroundLoadOptionTest {
     }
 
     @Test
-    void what_is_not_understood_is_told_with_what_would_be() {
+    void what_is_not_understood_is_reported_with_what_would_be() {
         assertThatThrownBy(() -> BackgroundLoadOption.parse("thunder=3"))
                 .hasMessageContaining("'thunder'")
                 .hasMessageContaining("idle=N: N idle connections")

@@ -33,7 +33,7 @@ final class FiguresTest {
     }
 
     @Test
-    void only_a_refusal_is_known_to_have_failed() {
+    void only_a_rejection_is_known_to_have_failed() {
         assertThat(AckStatus.of(SendStatus.SEND_OK)).isEqualTo(AckStatus.ACKNOWLEDGED);
         assertThat(AckStatus.of(SendStatus.FLUSH_SLAVE_TIMEOUT)).isEqualTo(AckStatus.STORED_NOT_SAFE);
         assertThat(AckStatus.of(SendStatus.SLAVE_NOT_AVAILABLE)).isEqualTo(AckStatus.STORED_NOT_SAFE);

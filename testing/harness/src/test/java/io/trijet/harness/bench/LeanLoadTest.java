@@ -43,7 +43,7 @@ final class LeanLoadTest {
     }
 
     @Test
-    void answers_are_told_apart() throws Exception {
+    void answers_are_distinguished() throws Exception {
         try (var broker = new FakeBroker(send -> send % 4 == 0 ? 12 : send % 4 == 1 ? 2 : 0)) {
             var tally = run(broker, new LoadPlan("T", 400, 10, 1, 8, 0));
             assertThat(tally.count(AckStatus.ACKNOWLEDGED)).isEqualTo(200);

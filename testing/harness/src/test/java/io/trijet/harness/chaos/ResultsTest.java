@@ -55,7 +55,7 @@ final class ResultsTest {
     }
 
     @Test
-    void a_line_tells_verdict_counts_and_silence() {
+    void a_line_reports_verdict_counts_and_silence() {
         var line = ResultTable.text(List.of(RUN)).lines().toList().get(1);
 
         assertThat(line.split(" +"))
@@ -155,7 +155,7 @@ final class ResultsTest {
     }
 
     @Test
-    void the_longest_silence_is_between_two_acknowledgements_whichever_group_gave_them() {
+    void the_longest_silence_is_between_two_acknowledgements_whichever_shard_gave_them() {
         var sent = List.of(ok("a", 0), ok("b", 400), ok("a", 1_000));
 
         assertThat(OutageTimes.longestMillis(sent)).isEqualTo(600);

@@ -58,7 +58,7 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    void clients_are_told_the_brokers_own_addresses_whatever_stands_between_the_members() throws Exception {
+    void clients_are_given_the_brokers_own_addresses_whatever_stands_between_the_members() throws Exception {
         var plan = plan(ClusterMode.RAFT, 3);
         new ClusterDirectory(data(), (_, _) -> "127.0.0.1:40000", Map.of()).prepare(plan, FORMATS);
         assertThat(Files.readAllLines(plan.nodes().get(1).configFile()))
@@ -81,7 +81,7 @@ final class ClusterDirectoryTest {
 
     /// Commands name the cluster: those of somebody who has had it for long go on working.
     @Test
-    void a_cluster_whose_directory_tells_no_name_keeps_the_old_one() throws Exception {
+    void a_cluster_whose_directory_reports_no_name_keeps_the_old_one() throws Exception {
         var directory = new ClusterDirectory(data());
         var plan = plan(ClusterMode.SYNC, 3);
         directory.prepare(plan, FORMATS);
@@ -157,7 +157,7 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    void data_of_another_mode_or_size_is_refused_and_the_remedy_named() throws Exception {
+    void data_of_another_mode_or_size_is_rejected_and_the_remedy_named() throws Exception {
         var directory = new ClusterDirectory(data());
         directory.prepare(plan(ClusterMode.ASYNC, 3), FORMATS);
         for (var other : List.of(plan(ClusterMode.SYNC, 3), plan(ClusterMode.ASYNC, 2))) {

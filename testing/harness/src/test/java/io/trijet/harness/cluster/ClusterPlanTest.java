@@ -28,7 +28,7 @@ final class ClusterPlanTest {
     }
 
     @Test
-    void each_group_of_each_node_has_a_port_for_clients() {
+    void each_shard_of_each_node_has_a_port_for_clients() {
         var standard = plan(ClusterMode.RAFT, 3, PortPlan.standard());
         assertThat(standard.nodes().get(1).shards()).containsExactly(10921, 11021, 11121);
         var block = plan(ClusterMode.RAFT, 3, PortPlan.startingAt(20_000));
@@ -67,7 +67,7 @@ final class ClusterPlanTest {
     }
 
     @Test
-    void a_node_count_that_does_not_fit_the_mode_is_refused() {
+    void a_node_count_that_does_not_fit_the_mode_is_rejected() {
         assertThat(ClusterMode.SYNC.requireNodes(2)).isEqualTo(2);
         assertThat(ClusterMode.SYNC.requireNodes(9)).isEqualTo(9);
         for (int count : new int[] {0, 1, 10}) {
@@ -87,7 +87,7 @@ final class ClusterPlanTest {
     }
 
     @Test
-    void only_a_raft_cluster_has_several_groups_and_not_too_many() {
+    void only_a_raft_cluster_has_several_shards_and_not_too_many() {
         assertThat(ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC).brokerNames())
                 .startsWith("broker-a")
                 .hasSize(ClusterMode.RAFT.defaultShards());

@@ -92,7 +92,7 @@ final class LabPauseTest {
     }
 
     @Test
-    void a_lab_that_refuses_goes_on_and_where_there_is_none_nothing_is_said() throws Exception {
+    void a_lab_that_rejects_goes_on_and_where_there_is_none_nothing_is_said() throws Exception {
         lab("--url", url() + "/elsewhere").hold(reported::add).close();
         assertThat(reported).singleElement().asString().contains("keeps running alongside this command");
         server.stop(0);

@@ -13,7 +13,7 @@ final class ShortProcessTest {
     }
 
     @Test
-    void what_ends_in_time_is_told_with_what_it_said() throws Exception {
+    void what_ends_in_time_is_reported_with_what_it_said() throws Exception {
         assertThat(run(Duration.ofMinutes(1), "echo formatted")).isEqualTo(new ShortProcess(true, "formatted"));
         assertThat(run(Duration.ofMinutes(1), "echo no room >&2; exit 3"))
                 .isEqualTo(new ShortProcess(false, "no room"));

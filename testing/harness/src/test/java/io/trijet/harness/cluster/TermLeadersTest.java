@@ -24,7 +24,7 @@ final class TermLeadersTest {
     }
 
     @Test
-    void a_node_may_lead_again_and_another_in_another_term_or_group() {
+    void a_node_may_lead_again_and_another_in_another_term_or_shard() {
         leaders.note("n0", row("broker-a", "leader", 3, change("leads", 1) + "," + change("leads", 3)));
         leaders.note("n0", row("broker-a", "leader", 3, change("leads", 3)));
         leaders.note("n1", row("broker-a", "follower", 3, change("leads", 2) + "," + change("follows", 3)));
@@ -33,7 +33,7 @@ final class TermLeadersTest {
     }
 
     @Test
-    void two_leaders_of_one_term_are_found_whether_they_lead_still_or_tell_of_it_later() {
+    void two_leaders_of_one_term_are_found_whether_they_lead_still_or_report_it_later() {
         leaders.note("n0", row("broker-a", "leader", 4, ""));
         leaders.note("n1", row("broker-a", "follower", 5, change("leads", 4)));
         assertThat(leaders.contested()).containsExactly("broker-a in term 4: n0, n1");

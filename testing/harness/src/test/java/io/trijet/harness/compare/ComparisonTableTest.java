@@ -32,7 +32,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void a_cluster_that_helped_itself_is_told_from_one_that_was_helped() {
+    void a_cluster_that_helped_itself_is_distinguished_from_one_that_was_helped() {
         var results = new ModeResult[] {Results.automatic("raft"), Results.helped("async"), Results.inVain("single")};
         assertThat(cells("failover", results)).containsExactly("automatic", "manual", "manual");
         assertThat(cells("switch time", results)).containsExactly("312 ms", "not in 10 s", "not in 10 s");
@@ -58,7 +58,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void one_result_is_told_by_what_was_tried() {
+    void one_result_is_reported_by_what_was_tried() {
         assertThat(ComparisonTable.lines(Results.speedOnly("async")))
                 .contains("write TPS: 12,346")
                 .noneMatch(line -> line.contains("not tried"));
@@ -67,7 +67,7 @@ final class ComparisonTableTest {
     }
 
     @Test
-    void several_runs_are_told_by_their_median_and_their_spread() {
+    void several_runs_are_reported_by_their_median_and_their_spread() {
         var result = Results.runs(Contender.ours(ClusterMode.SYNC), 10_000, 30_000, 12_000);
         assertThat(cells("write TPS", result)).containsExactly("12,000");
         assertThat(cells("write TPS", "min..max", result)).containsExactly("10,000..30,000");

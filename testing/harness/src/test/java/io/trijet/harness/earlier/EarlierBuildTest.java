@@ -75,7 +75,7 @@ final class EarlierBuildTest {
     }
 
     @Test
-    void a_run_that_lacked_messages_is_told() throws Exception {
+    void a_run_that_lacked_messages_is_reported() throws Exception {
         var earlier = earlier("HEAD");
         launcher(1_500, 1);
         var comparison = new BuildRounds(checkout(), earlier, List.of("bench"), _ -> {}).run(1);
@@ -93,7 +93,7 @@ final class EarlierBuildTest {
     }
 
     @Test
-    void an_unknown_commit_is_refused() {
+    void an_unknown_commit_is_rejected() {
         assertThatThrownBy(() -> earlier("nowhere"))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("no commit 'nowhere'");

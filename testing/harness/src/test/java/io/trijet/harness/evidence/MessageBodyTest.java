@@ -37,7 +37,7 @@ final class MessageBodyTest {
     }
 
     @Test
-    void a_size_below_the_minimum_is_refused() {
+    void a_size_below_the_minimum_is_rejected() {
         assertThatThrownBy(() -> MessageBody.of(ID, MessageBody.MINIMUM_BYTES - 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("63 bytes");

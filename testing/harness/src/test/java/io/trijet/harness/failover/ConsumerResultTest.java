@@ -40,7 +40,7 @@ final class ConsumerResultTest {
     }
 
     @Test
-    void messages_that_were_on_their_way_do_not_end_the_gap_of_a_struck_group() {
+    void messages_that_were_on_their_way_do_not_end_the_gap_of_a_struck_shard() {
         var result = ConsumerResult.of(
                 List.of(
                         given(A, 0, 900),

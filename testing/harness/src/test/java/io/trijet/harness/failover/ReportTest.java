@@ -71,7 +71,7 @@ final class ReportTest {
     }
 
     @Test
-    void a_lost_message_or_a_group_that_never_answered_is_not_hidden() {
+    void a_lost_message_or_a_shard_that_never_answered_is_not_hidden() {
         var report = report(trial(1, 200, null, 1));
         assertThat(report.summary().sound()).isFalse();
         assertThat(report.summary().shardsWithoutAck()).isEqualTo(1);

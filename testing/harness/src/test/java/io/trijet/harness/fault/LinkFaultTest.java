@@ -21,7 +21,7 @@ final class LinkFaultTest {
     }
 
     @Test
-    void an_isolated_node_neither_speaks_nor_hears() {
+    void an_isolated_node_neither_sends_nor_receives() {
         assertThat(touched(FaultKind.ISOLATE)).containsExactly("n0n1", "n0n2", "n1n0", "n2n0");
     }
 

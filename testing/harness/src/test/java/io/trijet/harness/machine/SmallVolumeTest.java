@@ -143,7 +143,7 @@ final class SmallVolumeTest {
     }
 
     @Test
-    void so_much_is_moved_and_one_byte_more_is_refused_and_stays() throws Exception {
+    void so_much_is_moved_and_one_byte_more_is_rejected_and_stays() throws Exception {
         var said = ShortProcess.require("du", "-s", "-B1", data.toString());
         long bytes = Long.parseLong(said.split("\t", 2)[0]);
         assertThatThrownBy(() -> new SmallVolume(data, beside, bytes - 1).move())

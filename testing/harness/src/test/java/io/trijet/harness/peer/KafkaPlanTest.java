@@ -41,7 +41,7 @@ final class KafkaPlanTest {
     }
 
     @Test
-    void the_report_says_that_nothing_is_forced() {
+    void the_report_says_that_nothing_is_fsynced() {
         assertThat(plan.describe()).contains("Apache Kafka 4.0.0", "acks=all", "does not fsync");
     }
 }

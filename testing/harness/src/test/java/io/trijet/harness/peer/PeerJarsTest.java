@@ -80,7 +80,7 @@ final class PeerJarsTest {
     }
 
     @Test
-    void a_download_that_fails_is_told_in_mavens_words_and_leaves_nothing_half() throws Exception {
+    void a_download_that_fails_is_reported_in_mavens_words_and_leaves_nothing_half() throws Exception {
         var jars = jars(PLACE + "touch $place/rocketmq-namesrv-5.5.0.jar\n"
                 + "echo '[WARNING] slow'; echo '[ERROR] no route to the repository'; echo '[ERROR] more'; exit 1\n");
         var failure = failure(jars);

@@ -28,7 +28,7 @@ class PollingTest {
     }
 
     @Test
-    void what_is_refused_is_tried_again_until_the_time_is_over() throws Exception {
+    void what_is_rejected_is_tried_again_until_the_time_is_over() throws Exception {
         Polling.retry(LONG, PAUSE, () -> failUntil(3));
         assertThat(asked).hasValue(3);
 

@@ -75,7 +75,7 @@ final class FilteringTest {
     }
 
     @Test
-    void a_consumer_with_a_wrong_expression_does_not_start_and_is_told_why() throws Exception {
+    void a_consumer_with_a_wrong_expression_does_not_start_and_is_given_the_reason() throws Exception {
         clients.producer().send(new Message(topic, "so that there is a route".getBytes(UTF_8)));
         DefaultMQPushConsumer consumer = clients.pushConsumer(group);
         consumer.subscribe(topic, MessageSelector.bySql("price >> 10"));

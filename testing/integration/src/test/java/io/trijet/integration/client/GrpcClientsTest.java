@@ -300,7 +300,7 @@ final class GrpcClientsTest {
     }
 
     @Test
-    void a_topic_that_does_not_exist_is_refused_at_the_start() {
+    void a_topic_that_does_not_exist_is_rejected_at_the_start() {
         assertThatThrownBy(() -> clients.producer(Clients.unique("nowhere"), _ -> TransactionResolution.COMMIT))
                 .hasStackTraceContaining("No topic route info in name server for the topic: nowhere");
     }

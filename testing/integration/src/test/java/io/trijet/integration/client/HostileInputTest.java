@@ -46,7 +46,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_frame_over_sixteen_mebibytes_is_refused_before_it_has_come() throws Exception {
+    void a_frame_over_sixteen_mebibytes_is_rejected_before_it_has_come() throws Exception {
         byte[] header = "{\"code\":310,\"flag\":0,\"opaque\":7}".getBytes(UTF_8);
         ByteBuffer announced = ByteBuffer.allocate(8 + header.length)
                 .putInt((16 << 20) + 1)

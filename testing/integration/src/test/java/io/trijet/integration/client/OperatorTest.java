@@ -103,11 +103,11 @@ final class OperatorTest {
         facts.put("exportConfigs -c DefaultCluster -f " + directory, List.of("success"));
         facts.put("exportMetrics -c DefaultCluster -f " + directory, List.of("success"));
         facts.put("statsAll -t " + TOPIC, List.of(GROUP));
-        for (int group = 0; group < BROKERS.size(); group++) {
-            String address = node.host() + ":" + node.shards().get(group);
-            facts.put("getBrokerConfig -b " + address, List.of(BROKERS.get(group)));
+        for (int shard = 0; shard < BROKERS.size(); shard++) {
+            String address = node.host() + ":" + node.shards().get(shard);
+            facts.put("getBrokerConfig -b " + address, List.of(BROKERS.get(shard)));
             facts.put("brokerStatus -b " + address, List.of("V5_5_0"));
-            facts.put("brokerConsumeStats -b " + address, List.of(TOPIC, BROKERS.get(group)));
+            facts.put("brokerConsumeStats -b " + address, List.of(TOPIC, BROKERS.get(shard)));
         }
         return facts;
     }

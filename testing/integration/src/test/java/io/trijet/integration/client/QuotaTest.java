@@ -45,7 +45,7 @@ final class QuotaTest {
     }
 
     @Test
-    void a_producer_far_above_a_quota_is_refused_until_it_is_removed() throws Exception {
+    void a_producer_far_above_a_quota_is_rejected_until_it_is_removed() throws Exception {
         try (var remoting = new Clients(SharedCluster.namesrv())) {
             var producer = remoting.producer();
             var queue = producer.send(new Message(topic, large())).getMessageQueue();

@@ -110,7 +110,7 @@ final class SendingTest {
     }
 
     @Test
-    void a_body_over_four_mebibytes_is_refused_and_nothing_is_stored() throws Exception {
+    void a_body_over_four_mebibytes_is_rejected_and_nothing_is_stored() throws Exception {
         DefaultMQProducer producer = clients.producer();
         producer.setMaxMessageSize(8 << 20);
         producer.setCompressMsgBodyOverHowmuch(Integer.MAX_VALUE);

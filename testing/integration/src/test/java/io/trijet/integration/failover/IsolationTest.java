@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A leader that the network cuts off, with clients on both sides: at no time two nodes take messages for one group.
 @Tag("long")
 final class IsolationTest {
-    private static final String GROUP = "broker-a";
+    private static final String SHARD = "broker-a";
     private static final int QUEUES = 4;
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(5), OptionalInt.of(1_000));
@@ -46,7 +46,7 @@ final class IsolationTest {
     void a_leader_that_is_cut_off_acknowledges_nothing_while_the_others_elect_another() throws Exception {
         onHosts(Programs.node(), (hosts, cluster) -> {
             cluster.createTopic(topic, QUEUES);
-            var lonely = cluster.leader(GROUP);
+            var lonely = cluster.leader(SHARD);
             int number = cluster.plan().nodes().indexOf(lonely.node());
             try (var inside = application(hosts, cluster, List.of(lonely.node()))) {
                 Sends.awaitFromEach(inside.traffic(), cluster.plan().brokerNames());
@@ -54,7 +54,7 @@ final class IsolationTest {
                 hosts.cutOff(number);
                 long cutAt = System.nanoTime();
                 long failedBefore = inside.traffic().failedCount();
-                cluster.awaitLeaderAfter(GROUP, lonely);
+                cluster.awaitLeaderAfter(SHARD, lonely);
                 try (var outside = application(hosts, cluster, cluster.plan().others(lonely.node()))) {
                     Sends.awaitFromEach(outside.traffic(), cluster.plan().brokerNames());
                     TestCluster.await("the old leader to step down")

@@ -30,7 +30,7 @@ final class LostMajorityTest {
     private final String topic = Clients.unique("doors");
 
     @Test
-    void a_node_without_a_majority_refuses_clients_until_another_node_is_back() throws Exception {
+    void a_node_without_a_majority_rejects_clients_until_another_node_is_back() throws Exception {
         try (TestCluster cluster = TestCluster.raft().start()) {
             NodePlan left = cluster.node("n2");
             try (Socket broker = connect(left.broker());

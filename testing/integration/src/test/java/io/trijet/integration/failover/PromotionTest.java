@@ -40,7 +40,7 @@ final class PromotionTest {
     }
 
     @Test
-    void a_promotion_that_could_lose_acknowledged_messages_is_refused_until_that_is_accepted() throws Exception {
+    void a_promotion_that_could_lose_acknowledged_messages_is_rejected_until_that_is_accepted() throws Exception {
         try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();

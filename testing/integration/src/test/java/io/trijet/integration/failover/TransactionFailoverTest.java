@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// sent one-way and lost: the next leader asks, and the transaction ends as the producer decided.
 @Tag("long")
 final class TransactionFailoverTest {
-    private static final String GROUP = "broker-a";
+    private static final String SHARD = "broker-a";
 
     private static TestCluster cluster;
 
@@ -49,7 +49,7 @@ final class TransactionFailoverTest {
         @Override
         public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
             try {
-                cluster.kill(cluster.leader(GROUP).node().name());
+                cluster.kill(cluster.leader(SHARD).node().name());
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 /// The live state and the actions of `/v1`, on a real `raft` cluster of one group that is broken meanwhile.
 @Tag("long")
 final class LiveLabTest {
-    private static final String GROUP = "broker-a";
+    private static final String SHARD = "broker-a";
 
     @TempDir
     private Path directory;
@@ -101,7 +101,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void a_killed_leader_is_seen_told_and_accounted_for_while_the_traffic_goes_on() throws Exception {
+    void a_killed_leader_is_seen_reported_and_accounted_for_while_the_traffic_goes_on() throws Exception {
         assertThat(curl.post("/v1/traffic", "{\"perSecond\":200,\"size\":256}").status())
                 .isEqualTo(200);
         var before = awaitState(
@@ -181,7 +181,7 @@ final class LiveLabTest {
         var next = leader(healthy);
         assertThat(curl.post("/v1/nodes/" + next + "/pause", "").status()).isEqualTo(200);
         awaitState(state -> !leader(state).isEmpty() && !leader(state).equals(next));
-        var row = curl.page("/v1/groups/" + GROUP)
+        var row = curl.page("/v1/groups/" + SHARD)
                 .path("replicas")
                 .valueStream()
                 .filter(replica -> replica.path("node").asString("").equals(next))
@@ -197,14 +197,14 @@ final class LiveLabTest {
     void everything_can_be_read_by_people_too_and_no_foreign_page_changes_anything() throws Exception {
         var page = curl.page("/v1/nodes/n1");
         assertThat(page.path("node").asString("")).isEqualTo("n1");
-        assertThat(page.path("groups").path(0).path("group").asString("")).isEqualTo(GROUP);
+        assertThat(page.path("groups").path(0).path("group").asString("")).isEqualTo(SHARD);
         assertThat(page.path("log").size()).isPositive();
         assertThat(page.path("rssBytes").asLong()).isPositive();
-        assertThat(curl.table("/v1/groups")).contains("LEADER").contains(GROUP);
+        assertThat(curl.table("/v1/groups")).contains("LEADER").contains(SHARD);
         assertThat(curl.table("/v1/cluster")).contains("n2");
-        assertThat(curl.table("/v1/nodes/n1")).contains("n1").contains(GROUP);
+        assertThat(curl.table("/v1/nodes/n1")).contains("n1").contains(SHARD);
         assertThat(curl.table("/v1/replication")).contains("follower");
-        assertThat(curl.table("/v1/history")).contains("was elected leader of " + GROUP);
+        assertThat(curl.table("/v1/history")).contains("was elected leader of " + SHARD);
         assertThat(curl.ask("/v1/groups/broker-z").status()).isEqualTo(404);
         assertThat(curl.ask("/v1/groups?format=xml").status()).isEqualTo(400);
         assertThat(curl.ask("/v1/history?since=now").status()).isEqualTo(400);
@@ -217,7 +217,7 @@ final class LiveLabTest {
                 "/v1/faults",
                 "/v1/verify",
                 "/v1/messages",
-                "/v1/groups/" + GROUP + "/transfer"))
+                "/v1/groups/" + SHARD + "/transfer"))
             assertThat(curl.fromForeignPage("POST", path)).as(path).isEqualTo(403);
         assertThat(curl.fromForeignPage("DELETE", "/v1/operations/1")).isEqualTo(403);
         assertThat(curl.fromForeignPage("DELETE", "/v1/faults")).isEqualTo(403);
@@ -225,7 +225,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void what_is_misspelt_or_misplaced_is_refused_and_changes_nothing() throws Exception {
+    void what_is_misspelt_or_misplaced_is_rejected_and_changes_nothing() throws Exception {
         for (var body : List.of("{\"cuont\":5}", "[1,2]", "\"x\""))
             assertThat(curl.post("/v1/messages", body).status()).as(body).isEqualTo(400);
         assertThat(curl.post("/v1/messages?count=5", "").status()).isEqualTo(400);
@@ -237,7 +237,7 @@ final class LiveLabTest {
         assertThat(curl.ask("/v1/messages").status()).isEqualTo(405);
         var unknown = curl.post("/v1/groups/broker-z/transfer", "{\"node\":\"n1\"}");
         assertThat(unknown.status()).isEqualTo(404);
-        assertThat(unknown.body().path("hint").asString("")).contains(GROUP);
+        assertThat(unknown.body().path("hint").asString("")).contains(SHARD);
         curl.rejected("transfer?node=n1&group=broker-z", 404);
     }
 
@@ -271,7 +271,7 @@ final class LiveLabTest {
     }
 
     @Test
-    void every_name_server_tells_clients_the_brokers_own_addresses() throws Exception {
+    void every_name_server_advertises_the_brokers_own_addresses() throws Exception {
         var nodes = curl.ask("/v1/cluster").body().path("nodes");
         var brokers = nodes.valueStream()
                 .map(node -> node.path("broker").asString(""))
@@ -395,7 +395,7 @@ final class LiveLabTest {
     private static long lag(JsonNode state, String node) {
         return state.path("sample")
                 .path("groups")
-                .path(GROUP)
+                .path(SHARD)
                 .path("lag")
                 .path(node)
                 .asLong(0);

@@ -132,7 +132,7 @@ final class FinishedBuildTest {
     }
 
     @Test
-    void settings_for_all_java_programs_that_a_node_does_not_take_are_told() throws Exception {
+    void settings_for_all_java_programs_that_a_node_does_not_take_are_reported() throws Exception {
         var everywhere = Map.of("JAVA_TOOL_OPTIONS", "-Xmx1g", "JDK_JAVA_OPTIONS", "-Da=b -XX:+UseZGC");
         assertThat(checkout.run(everywhere, "server").lines())
                 .contains("trijet: -Xmx1g is not taken for nodes: set TRIJET_NODE_HEAP, such as 2g.")

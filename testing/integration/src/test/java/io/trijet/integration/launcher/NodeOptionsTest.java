@@ -64,7 +64,7 @@ final class NodeOptionsTest {
     }
 
     @Test
-    void whoever_starts_nodes_is_told_their_heap_and_keeps_its_own() throws Exception {
+    void whoever_starts_nodes_is_given_their_heap_and_keeps_its_own() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "2g"), "up");
         assertThat(run.lines()).contains("options= -Xmx2g").doesNotContain("-Xmx2g");
     }
@@ -76,7 +76,7 @@ final class NodeOptionsTest {
     }
 
     @Test
-    void a_heap_that_is_no_size_is_refused_with_an_example() throws Exception {
+    void a_heap_that_is_no_size_is_rejected_with_an_example() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "lots"), "server");
         assertThat(run.code()).isEqualTo(78);
         assertThat(run.output()).contains("TRIJET_NODE_HEAP is 'lots'").contains("2g");

@@ -46,7 +46,7 @@ final class ApplyTest {
     }
 
     @Test
-    void a_cluster_becomes_what_a_file_says_and_tells_it_again() throws Exception {
+    void a_cluster_becomes_what_a_file_says_and_reports_it_again() throws Exception {
         try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             namesrv = cluster.namesrv();
             assertThat(apply(description(), "--dry-run"))

@@ -14,7 +14,7 @@ final class CompatibilityPageTest {
     private static final Pattern CODE = Pattern.compile("`([A-Z][A-Z0-9_]+)`");
 
     @Test
-    void requests_that_the_page_calls_refused_are_not_answered() throws Exception {
+    void requests_that_the_page_calls_rejected_are_not_answered() throws Exception {
         String page = SourceTree.read(SourceTree.root().resolve("docs/compatibility.md"));
         String table = page.substring(page.indexOf("## Unsupported requests"));
         List<String> rejected = table.lines()

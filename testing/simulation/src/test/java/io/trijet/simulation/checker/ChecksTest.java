@@ -78,7 +78,7 @@ final class ChecksTest {
     }
 
     @Test
-    void more_copies_than_attempts_and_refused_messages_are_found() {
+    void more_copies_than_attempts_and_rejected_messages_are_found() {
         sent(1, "m1", 1, SendOutcome.OK, 0);
         sent(1, "m2", 1, SendOutcome.FAIL, -1);
         both(0, "m1");
@@ -133,7 +133,7 @@ final class ChecksTest {
     }
 
     @Test
-    void progress_that_retreats_is_found_where_only_an_elected_leader_tells_it() {
+    void progress_that_retreats_is_found_where_only_an_elected_leader_reports_it() {
         progress(10, "n0", 5);
         progress(20, "n1", 5);
         assertThat(Checks.run(evidence(Guarantee.ELECTED))).isEmpty();
@@ -209,7 +209,7 @@ final class ChecksTest {
     }
 
     @Test
-    void a_consumer_may_pass_over_what_was_deleted_if_it_was_told_to() {
+    void a_consumer_may_pass_over_what_was_deleted_if_it_was_asked_to() {
         for (int i = 0; i < 4; i++) sent(i, "m" + i, 1, SendOutcome.OK, i);
         for (int i = 2; i < 4; i++) both(i, "m" + i);
         bothBeginAt(2 * SIZE, 4 * SIZE);

@@ -80,7 +80,7 @@ final class PoppedMessagesTest {
     }
 
     @Test
-    void a_changed_time_counts_from_then_if_the_consumer_was_told_so() {
+    void a_changed_time_counts_from_then_if_the_consumer_was_notified() {
         popped(0, 1);
         postponed(500, INVISIBLE, SendOutcome.OK);
         popped(INVISIBLE, 2);

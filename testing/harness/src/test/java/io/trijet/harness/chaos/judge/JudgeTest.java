@@ -167,7 +167,7 @@ final class JudgeTest {
     }
 
     @Test
-    void a_message_at_another_place_than_told_is_misplaced() {
+    void a_message_at_another_place_than_reported_is_misplaced() {
         sent.set(3, ok(3, 7));
 
         assertThat(judged().counts()).containsKey(ViolationKind.MISPLACED).doesNotContainKey(ViolationKind.LOST);
@@ -202,7 +202,7 @@ final class JudgeTest {
     }
 
     @Test
-    void a_refused_message_that_is_stored_is_found() {
+    void a_rejected_message_that_is_stored_is_found() {
         sent.add(without(4, AckStatus.FAILED));
         store(4, 4);
 
@@ -328,7 +328,7 @@ final class JudgeTest {
     }
 
     @Test
-    void in_sync_only_the_progress_that_a_lone_and_replaced_master_told_may_go_back() {
+    void in_sync_only_the_progress_that_a_lone_and_replaced_master_reported_may_go_back() {
         seen.add(seen(1, 4));
         var findings = judged();
 
@@ -340,7 +340,7 @@ final class JudgeTest {
     }
 
     @Test
-    void no_mode_may_reorder_or_hold_what_was_refused() {
+    void no_mode_may_reorder_or_hold_what_was_rejected() {
         sent.add(without(4, AckStatus.FAILED));
         store(4, 4);
 

@@ -132,7 +132,7 @@ final class OrderJudgeTest {
     }
 
     @Test
-    void a_reminder_is_late_only_if_its_group_served_others_meanwhile() {
+    void a_reminder_is_late_only_if_its_shard_served_others_meanwhile() {
         store(COMMITTED, OFFER, REMINDER);
         give(0, COMMITTED, 10);
         give(2, REMINDER, 20_000);
