@@ -9,6 +9,8 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.world.LinkQuality;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,34 @@ final class SlowNodeTest {
 
         assertThat(count(ReplicationMetric.JUDGED_SLOW)).isZero();
         assertThat(count(ReplicationMetric.TERMS_OPENED)).isOne();
+    }
+
+    /// Waits for a CPU as long as `waitMillis` says, and then runs for a moment.
+    private void compete(SimulatedMember member, LongSupplier waitMillis) {
+        member.machine().pause();
+        scene.world().after(waitMillis.getAsLong() * RunPlan.MILLI, () -> {
+            member.machine().resume();
+            scene.world().after(3 * RunPlan.MILLI, () -> compete(member, waitMillis));
+        });
+    }
+
+    @Test
+    void on_a_busy_machine_a_node_that_falls_behind_yields_only_if_that_lasts() {
+        var leadersWait = new AtomicLong(17);
+        compete(scene.member(0), leadersWait::get);
+        compete(scene.member(1), () -> 19);
+        compete(scene.member(2), () -> 21);
+        for (int i = 0; i < 3; i++) {
+            leadersWait.set(17);
+            sendFor(10);
+            leadersWait.set(230);
+            sendFor(10);
+        }
+        assertThat(count(ReplicationMetric.JUDGED_SLOW)).isZero();
+
+        sendFor(60);
+        assertThat(count(ReplicationMetric.TERMS_OPENED)).isEqualTo(2);
+        assertThat(warnings(0)).singleElement().asString().contains("CPU");
     }
 
     @Test

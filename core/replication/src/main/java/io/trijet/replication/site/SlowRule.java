@@ -21,7 +21,12 @@ final class SlowRule {
     record Facts(long diskNanos, long loopNanos, List<Peer> peers, int members) {}
 
     /// `cause` is present if the node is slow. One that is neither slow nor `isFast` stays what it is.
-    record Reading(long costNanos, long usualNanos, Optional<SlowCause> cause, boolean isFast) {}
+    record Reading(long costNanos, long usualNanos, Optional<SlowCause> cause, boolean isFast) {
+        /// The node is short of CPU time while most others are sluggish too, as on a machine that is busy as a whole.
+        boolean isContended() {
+            return cause.equals(Optional.of(SlowCause.PROCESSOR)) && 2 * usualNanos >= MIN_EXCESS_NANOS;
+        }
+    }
 
     private SlowRule() {}
 

@@ -9,6 +9,9 @@ import java.time.Duration;
 /// which doubles with each relapse, and only then may lead again.
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
+    /// Nodes that compete for CPU time fall behind in turns, each for some seconds. So many such readings count as one.
+    private static final int CONTENDED_PER_READING = 10;
+
     static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();
     private static final int MAX_DOUBLINGS = 6;
 
@@ -24,6 +27,7 @@ final class SlowVerdict {
     private State state = State.FIT;
     private SlowCause cause = SlowCause.DISK;
     private int inARow;
+    private int contended;
     private int relapses = -1;
     /// When the present state began.
     private long sinceNanos;
@@ -46,7 +50,8 @@ final class SlowVerdict {
     void next(SlowRule.Reading reading, boolean isNeeded, long nowNanos) {
         boolean speaksAgainst =
                 state == State.SLOW ? reading.isFast() : reading.cause().isPresent();
-        inARow = speaksAgainst ? inARow + 1 : 0;
+        if (!speaksAgainst) forgetReadings();
+        else if (!reading.isContended() || ++contended % CONTENDED_PER_READING == 0) inARow++;
         if (state == State.SLOW) {
             cause = reading.cause().orElse(cause);
             if (inARow >= READINGS_IN_A_ROW) enter(State.RESTING, nowNanos);
@@ -68,6 +73,11 @@ final class SlowVerdict {
     private void enter(State next, long nowNanos) {
         state = next;
         sinceNanos = nowNanos;
+        forgetReadings();
+    }
+
+    private void forgetReadings() {
         inARow = 0;
+        contended = 0;
     }
 }
