@@ -242,6 +242,8 @@ final class GrpcPortTest {
     void a_receive_begins_only_when_the_client_has_read_its_answers() throws Exception {
         var client = rig.connect();
         var unread = receive(client, 2);
+        // The second would wait too if the first were answered before it arrives.
+        await().atMost(PATIENCE).until(() -> arrived.size() == 2);
         answer(2);
         heartbeat(client);
         receive(client, 1);
