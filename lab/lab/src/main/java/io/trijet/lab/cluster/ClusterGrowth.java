@@ -5,7 +5,7 @@ import io.trijet.api.answer.AnswerJson;
 import io.trijet.api.answer.ClusterVoters;
 import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterException;
-import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.NodeProcesses;
@@ -113,13 +113,11 @@ public final class ClusterGrowth {
                     "adding nodes requires mode raft: ./trijet up --mode"
                             + " raft --fresh, which discards this cluster's data");
         int size = plan.nodes().size();
-        if (size + count > ClusterPlan.MAXIMUM_NODES)
+        int max = ClusterShape.maximumNodes(plan.shape().shardCount());
+        if (size + count > max)
             throw LabProblem.conflict(
-                    "the cluster has " + size + " nodes; " + count + " more would exceed the limit of "
-                            + ClusterPlan.MAXIMUM_NODES,
-                    size == ClusterPlan.MAXIMUM_NODES
-                            ? "no more nodes can be added"
-                            : "add at most " + (ClusterPlan.MAXIMUM_NODES - size));
+                    "the cluster has " + size + " nodes; " + count + " more would exceed the limit of " + max,
+                    size == max ? "no more nodes can be added" : "add at most " + (max - size));
         // A node that is down would not learn the addresses of the new nodes.
         for (var state : supervisor.states())
             if (!state.isRunning())

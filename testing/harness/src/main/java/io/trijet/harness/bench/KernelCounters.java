@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Reads what Linux counts for processes and disks. A result is empty where it cannot be read, as for another user's
 /// process or a file system in memory.
@@ -62,22 +63,43 @@ final class KernelCounters {
 
     /// Of the threads that are alive.
     static OptionalLong contextSwitches(Collection<Long> pids) {
+        return ofThreads(
+                pids,
+                thread -> sum(
+                        Files.readString(thread.resolve("status")),
+                        "voluntary_ctxt_switches",
+                        "nonvoluntary_ctxt_switches"));
+    }
+
+    /// CPU time of the living threads whose names begin like that. Empty if there are none.
+    static OptionalLong cpuMicros(Collection<Long> pids, Pattern name) {
+        var nanos = ofThreads(pids, thread -> {
+            if (!name.matcher(Files.readString(thread.resolve("comm"))).lookingAt()) return 0;
+            return Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
+        });
+        return nanos.stream().filter(sum -> sum > 0).map(sum -> sum / 1_000).findAny();
+    }
+
+    private interface ThreadCounter {
+        long read(Path thread) throws IOException;
+    }
+
+    private static OptionalLong ofThreads(Collection<Long> pids, ThreadCounter counter) {
         try {
-            long switches = 0;
+            long total = 0;
             for (long pid : pids)
                 try (var threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
-                    for (var thread : threads.toList()) switches += contextSwitches(thread);
+                    for (var thread : threads.toList()) total += unlessEnded(thread, counter);
                 }
-            return pids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(switches);
+            return pids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(total);
         } catch (IOException | UncheckedIOException _) {
             return OptionalLong.empty();
         }
     }
 
-    private static long contextSwitches(Path thread) throws IOException {
+    private static long unlessEnded(Path thread, ThreadCounter counter) throws IOException {
         try {
-            var status = Files.readString(thread.resolve("status"));
-            return sum(status, "voluntary_ctxt_switches", "nonvoluntary_ctxt_switches");
+            return counter.read(thread);
         } catch (NoSuchFileException _) {
             return 0;
         }

@@ -10,7 +10,10 @@ enum WorkCount {
     SYSTEM_CALLS("readWriteCalls", "read and write system calls"),
     CONTEXT_SWITCHES("contextSwitches", "context switches"),
     ALLOCATED_BYTES("allocatedBytes", "heap bytes allocated"),
-    MEMBER_MESSAGES("memberMessages", "messages between nodes");
+    MEMBER_MESSAGES("memberMessages", "messages between nodes"),
+    LOOP_MICROS("eventLoopMicros", "CPU microseconds of event loops"),
+    FSYNC_MICROS("fsyncMicros", "CPU microseconds of fsync threads"),
+    COMPILER_MICROS("compilerMicros", "CPU microseconds of the JIT compilers");
 
     /// The name in JSON.
     final String key;

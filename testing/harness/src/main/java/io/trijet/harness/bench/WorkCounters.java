@@ -7,10 +7,16 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// The counters of a target's brokers at one moment, summed over all of them. A counter that cannot be read for every
 /// broker is absent, never 0.
 record WorkCounters(Map<WorkCount, Long> totals) {
+    private static final Map<WorkCount, Pattern> THREADS = Map.of(
+            WorkCount.LOOP_MICROS, Pattern.compile("lane-"),
+            WorkCount.FSYNC_MICROS, Pattern.compile("flush-"),
+            WorkCount.COMPILER_MICROS, Pattern.compile("C[12] Compiler"));
+
     /// The work between `before` and these, for each 1,000 of that many messages, by `WorkCount.key`. A counter that
     /// went back, because a thread or a process ended, is absent.
     Map<String, Double> perThousand(WorkCounters before, long messages) {
@@ -30,6 +36,8 @@ record WorkCounters(Map<WorkCount, Long> totals) {
         var pids = target.brokers().values();
         KernelCounters.readWriteCalls(pids).ifPresent(calls -> totals.put(WorkCount.SYSTEM_CALLS, calls));
         KernelCounters.contextSwitches(pids).ifPresent(switches -> totals.put(WorkCount.CONTEXT_SWITCHES, switches));
+        THREADS.forEach(
+                (count, name) -> KernelCounters.cpuMicros(pids, name).ifPresent(micros -> totals.put(count, micros)));
         target.directory().flatMap(KernelCounters::diskOf).ifPresent(disk -> {
             totals.put(WorkCount.BLOCK_REQUESTS, disk.requests());
             totals.put(WorkCount.DISK_BYTES, disk.bytes());

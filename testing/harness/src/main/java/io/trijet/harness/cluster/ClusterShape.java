@@ -8,13 +8,24 @@ import java.util.stream.IntStream;
 /// policy. Validated on construction.
 public record ClusterShape(ClusterMode mode, int nodes, int shardCount, ClusterPlan.Flush flush) {
     /// As many as a node takes.
-    public static final int MAXIMUM_SHARDS = 9;
+    public static final int MAXIMUM_SHARDS = 18;
+
+    /// As many as have ports in a `PortBlock` with any number of nodes.
+    public static final int SHARDS_OF_ANY_SIZE = 9;
 
     private static final String FIRST_BROKER_NAME = "broker-";
 
     public ClusterShape {
         mode.requireNodes(nodes);
         mode.requireShards(shardCount);
+        if (nodes > maximumNodes(shardCount))
+            throw new IllegalArgumentException("with " + shardCount + " broker names, one machine has ports for "
+                    + maximumNodes(shardCount) + " nodes, not " + nodes);
+    }
+
+    /// The most nodes that a cluster with so many shards can have on one machine.
+    public static int maximumNodes(int shardCount) {
+        return Math.min(ClusterPlan.MAXIMUM_NODES, ClusterPlan.MAXIMUM_NODES * SHARDS_OF_ANY_SIZE / shardCount);
     }
 
     /// Uses the mode's default numbers of nodes and shards unless they are given.

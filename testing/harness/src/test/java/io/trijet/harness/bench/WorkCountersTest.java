@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,18 @@ final class WorkCountersTest {
         assertThat(KernelCounters.readWriteCalls(List.of(-1L))).isEmpty();
         assertThat(KernelCounters.contextSwitches(List.of())).isEmpty();
         assertThat(KernelCounters.diskOf(Path.of("/proc"))).isEmpty();
+    }
+
+    @Test
+    void cpu_time_is_counted_by_the_name_of_a_thread() {
+        var own = List.of(ProcessHandle.current().pid());
+        long compilers =
+                KernelCounters.cpuMicros(own, Pattern.compile("C[12] Compiler")).orElseThrow();
+
+        assertThat(KernelCounters.cpuMicros(own, Pattern.compile("")).orElseThrow())
+                .isGreaterThan(compilers);
+        assertThat(KernelCounters.cpuMicros(own, Pattern.compile("no such thread")))
+                .isEmpty();
     }
 
     @Test

@@ -51,8 +51,16 @@ final class ClusterPlanTest {
 
     @Test
     void no_two_ports_of_the_largest_plan_are_the_same_and_a_block_holds_them() {
-        var largest = new ClusterShape(
-                ClusterMode.RAFT, ClusterPlan.MAXIMUM_NODES, ClusterShape.MAXIMUM_SHARDS, ClusterPlan.Flush.SYNC);
+        for (int shards = 1; shards <= ClusterShape.MAXIMUM_SHARDS; shards++)
+            assertDistinctPorts(raft(ClusterShape.maximumNodes(shards), shards));
+        assertThatThrownBy(() -> raft(7, 12)).hasMessageContaining("ports for 6 nodes, not 7");
+    }
+
+    private static ClusterShape raft(int nodes, int shards) {
+        return new ClusterShape(ClusterMode.RAFT, nodes, shards, ClusterPlan.Flush.SYNC);
+    }
+
+    private static void assertDistinctPorts(ClusterShape largest) {
         for (var ports : new PortPlan[] {PortPlan.standard(), PortPlan.startingAt(20_000)}) {
             var seen = new HashSet<Integer>();
             seen.add(ports.lab());

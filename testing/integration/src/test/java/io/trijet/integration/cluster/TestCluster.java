@@ -223,7 +223,7 @@ public final class TestCluster implements AutoCloseable {
     /// Where clients reach the broker names that the cluster gets later on this node.
     public List<Integer> sparePorts(String name) {
         int number = plan().nodes().indexOf(node(name));
-        return spare.map(ports -> ports.shards(number, ClusterShape.MAXIMUM_SHARDS))
+        return spare.map(ports -> ports.shards(number, ClusterShape.SHARDS_OF_ANY_SIZE))
                 .orElse(List.of());
     }
 

@@ -44,7 +44,7 @@ final class OneToSevenTest {
     void no_send_fails_nothing_is_lost_and_the_nodes_share_the_messages() throws Exception {
 
         try (var cluster = TestCluster.of(ClusterMode.RAFT, 1)
-                        .brokerNames(ClusterShape.MAXIMUM_SHARDS)
+                        .brokerNames(ClusterShape.SHARDS_OF_ANY_SIZE)
                         .growing()
                         .start();
                 var clients = new Clients(cluster.namesrv())) {
