@@ -89,6 +89,8 @@ enum Fault {
     /// A majority of the nodes is switched off, destroyed or partitioned away, and an operator runs a forced
     /// recovery on the others: even while that majority keeps running, and on both sides of a partition.
     LOST_MAJORITY,
+    /// The nodes have several event loops, and one of them at a time gets no processor while the others run.
+    LOOPS,
     /// Never drawn: two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
@@ -144,6 +146,7 @@ enum Fault {
                     LEAVE,
                     PAUSE,
                     STARVE,
+                    LOOPS,
                     DISK_STALL,
                     DISK_HANG,
                     CLOCK_JUMP,

@@ -54,6 +54,7 @@ final class FaultSchedule extends FaultSource {
             case SLOW -> new SlowMachines(this).strike(member);
             case ZONES -> network.darken(cluster.zones().of(member.id()));
             case STARVE -> machines.starve(member);
+            case LOOPS -> machines.stallLoops(member);
             case OLD_CONFIG -> machines.startWithOldConfig(member);
             case CUT -> network.cut(member.id(), any().id());
             case ISOLATE -> network.isolate(member);

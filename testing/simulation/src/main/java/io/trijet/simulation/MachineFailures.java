@@ -161,6 +161,20 @@ final class MachineFailures extends FaultSource {
         });
     }
 
+    /// One loop stands still for seconds, or random ones for milliseconds each, which reorders what they hand over.
+    void stallLoops(SimulatedMember member) {
+        met(Situation.LOOP_STALLED);
+        if (chance.nextBoolean()) member.machine().stallLoop(chance.nextInt(), world.nanos() + upTo(5_000));
+        else stallInTurn(member, world.nanos() + upTo(10_000));
+    }
+
+    private void stallInTurn(SimulatedMember member, long over) {
+        if (isOver() || world.nanos() >= over) return;
+        long nanos = 1 + chance.nextLong(50 * RunPlan.MILLI);
+        member.machine().stallLoop(chance.nextInt(), world.nanos() + nanos);
+        world.after(nanos, () -> stallInTurn(member, over));
+    }
+
     /// A wiped disk does not know how large its cluster is.
     void startWithOldConfig(SimulatedMember member) {
         if (!member.machine().isUp() || member.wasWiped()) return;

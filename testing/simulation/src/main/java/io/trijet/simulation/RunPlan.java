@@ -282,6 +282,7 @@ record RunPlan(
         if (world.random("second").nextBoolean()) chosen.remove(Fault.SECOND_CLUSTER);
         if (world.random("version 5").nextBoolean()) chosen.remove(Fault.VERSION_5);
         if (world.random("zones").nextBoolean()) chosen.remove(Fault.ZONES);
+        if (world.random("loops").nextBoolean()) chosen.remove(Fault.LOOPS);
         if (world.random("majority").nextInt(5) > 0 || !choice.with().isEmpty()) chosen.remove(Fault.LOST_MAJORITY);
         chosen.remove(Fault.LIGHT_LOAD);
         chosen.remove(Fault.MIRROR);

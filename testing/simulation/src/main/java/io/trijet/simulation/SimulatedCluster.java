@@ -79,6 +79,8 @@ final class SimulatedCluster {
             var machine = new SimulatedNode(world, network, id, clock);
             machine.disk().fsyncTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
+            if (plan.faults().contains(Fault.LOOPS))
+                machine.loops(2 + world.random("loops of " + id).nextInt(5));
             site.archive()
                     .ifPresent(archive ->
                             machine.archive(archive.of(String.valueOf(site.letter()), SharedArchive.grace(plan))));

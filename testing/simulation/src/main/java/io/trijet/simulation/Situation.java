@@ -25,6 +25,7 @@ enum Situation {
     PROCESS_ENDED_BY_ITSELF,
     PAUSED,
     STARVED,
+    LOOP_STALLED,
     SLOWED(In.RAFT),
     JUDGED_SLOW(In.RAFT, ReplicationMetric.JUDGED_SLOW),
     ZONE_DARK(In.RAFT),

@@ -120,6 +120,11 @@ public final class SimulatedLane implements Lane {
         loop.resume();
     }
 
+    /// Keeps this lane's event loop from running until that time.
+    public void stallUntil(long nanos) {
+        loop.stallUntil(nanos);
+    }
+
     /// The process has ended: drops waiting tasks.
     public void end() {
         isEnded = true;

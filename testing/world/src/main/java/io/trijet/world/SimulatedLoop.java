@@ -5,7 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.YieldedTasks;
 import java.util.ArrayDeque;
 
-/// The event loop of one process in virtual time: all lanes of the process share it, as they do in the server.
+/// An event loop of one process in virtual time. Lanes of the process share it, as they do in the server.
 ///
 /// A pass runs the ready tasks, the tasks that those post, one turn of yielded tasks, and the deferred tasks. The time
 /// that a pass takes delays everything else on the loop: whatever arrives meanwhile waits for the next pass. Like
@@ -57,6 +57,11 @@ final class SimulatedLoop {
         schedule();
     }
 
+    /// Begins no pass before that time, while the process's other loops go on.
+    void stallUntil(long nanos) {
+        busyUntilNanos = Math.max(busyUntilNanos, nanos);
+    }
+
     /// Runs `task` at once as a pass of its own.
     void runNow(SimulatedLane lane, Runnable task) {
         var outer = world.current();
@@ -78,8 +83,9 @@ final class SimulatedLoop {
     }
 
     private void pass() {
-        if (isPaused) {
+        if (isPaused || world.nanos() < busyUntilNanos) {
             isScheduled = false;
+            schedule();
             return;
         }
         long beginNanos = world.nanos();

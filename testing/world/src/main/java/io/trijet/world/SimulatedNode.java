@@ -25,13 +25,14 @@ public final class SimulatedNode {
     private final VirtualClock clock;
     private final RecordingMeter meter = new RecordingMeter();
     private final SortedMap<String, SimulatedLane> lanes = new TreeMap<>();
-    private SimulatedLoop loop;
+    private final List<SimulatedLoop> loops = new ArrayList<>();
     private final List<Consumer<Boolean>> whenEnded = new ArrayList<>();
     private Optional<Environment> environment = Optional.empty();
     private Consumer<Throwable> whenFailed = SimulatedNode::rethrow;
     private LongConsumer whenHung = _ -> {};
     private int laneCapacity = SimulatedLane.DEFAULT_CAPACITY;
     private Optional<ObjectStorage> archive = Optional.empty();
+    private int loopCount = 1;
     private int processes;
     private boolean isPaused;
 
@@ -46,14 +47,14 @@ public final class SimulatedNode {
         this.clock = clock;
         disk = new SimulatedDisk(world, id.name());
         disk.whenHung(until -> whenHung.accept(until));
-        loop = new SimulatedLoop(world, clock);
     }
 
-    /// Starts a process: a new event loop for all its lanes, on the existing disk.
+    /// Starts a process: new event loops for its lanes, on the existing disk.
     public Environment start() {
         if (isUp()) throw new IllegalStateException(id + " already runs");
         processes++;
-        loop = new SimulatedLoop(world, clock);
+        loops.clear();
+        while (loops.size() < loopCount) loops.add(new SimulatedLoop(world, clock));
         disk.revive();
         var begun = new Environment(
                 clock, this::lane, disk, network.join(id), world.random(id + " process " + processes), meter, archive);
@@ -87,7 +88,7 @@ public final class SimulatedNode {
     public void pause() {
         if (!isUp() || isPaused) return;
         isPaused = true;
-        loop.pause();
+        loops.forEach(SimulatedLoop::pause);
         network.pause(id);
     }
 
@@ -95,7 +96,17 @@ public final class SimulatedNode {
         if (!isPaused) return;
         isPaused = false;
         network.resume(id);
-        loop.resume();
+        loops.forEach(SimulatedLoop::resume);
+    }
+
+    /// Sets the number of event loops of the next process. Lanes are assigned to them in turn.
+    public void loops(int count) {
+        loopCount = count;
+    }
+
+    /// Keeps one event loop, chosen by `number`, from running until that time.
+    public void stallLoop(int number, long untilNanos) {
+        if (isUp()) loops.get(Math.floorMod(number, loops.size())).stallUntil(untilNanos);
     }
 
     /// Registers a callback that gets the end of each hang of a disk call, which blocks the whole process.
@@ -154,6 +165,7 @@ public final class SimulatedNode {
     /// The running process's lane of this name.
     public SimulatedLane lane(String name) {
         if (!isUp()) throw new IllegalStateException(id + " is down");
+        var loop = loops.get(lanes.size() % loops.size());
         return lanes.computeIfAbsent(name, _ -> new SimulatedLane(loop, clock, laneCapacity, this::failed));
     }
 
