@@ -9,7 +9,6 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.world.World;
-import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
@@ -23,7 +22,6 @@ import java.util.TreeMap;
 public final class ClientLine implements Connection {
     private final World world;
     private final Address remote;
-    private final ByteArrayOutputStream incoming = new ByteArrayOutputStream();
     private final Map<Integer, Frame> answers = new TreeMap<>();
     private final Map<Integer, Long> answeredNanos = new TreeMap<>();
     private final List<Frame> pushes = new ArrayList<>();
@@ -71,15 +69,11 @@ public final class ClientLine implements Connection {
     @Override
     public void push(MemorySegment bytes) {
         if (!closedBecause.isEmpty()) return;
-        incoming.writeBytes(bytes.toArray(ValueLayout.JAVA_BYTE));
-        takeFrames();
-    }
-
-    @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-        push(head);
-        push(body);
-        whenDone.run();
+        // Another event loop may push between two parts of a frame.
+        var frame = bytes.toArray(ValueLayout.JAVA_BYTE);
+        if (ByteBuffer.wrap(frame).getInt() != frame.length - Integer.BYTES)
+            throw new AssertionError("the broker pushed something other than one whole frame");
+        take(MemorySegment.ofArray(frame));
     }
 
     @Override
@@ -93,19 +87,6 @@ public final class ClientLine implements Connection {
     public void onClosed(Lane lane, Runnable task) {
         if (closedBecause.isEmpty()) whenClosed.add(() -> lane.post(task));
         else lane.post(task);
-    }
-
-    private void takeFrames() {
-        var bytes = incoming.toByteArray();
-        int start = 0;
-        while (bytes.length - start >= 4) {
-            int size = 4 + ByteBuffer.wrap(bytes, start, 4).getInt();
-            if (bytes.length - start < size) break;
-            take(MemorySegment.ofArray(java.util.Arrays.copyOfRange(bytes, start, start + size)));
-            start += size;
-        }
-        incoming.reset();
-        incoming.write(bytes, start, bytes.length - start);
     }
 
     private void take(MemorySegment bytes) {

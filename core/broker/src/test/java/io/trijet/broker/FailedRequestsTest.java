@@ -161,11 +161,6 @@ final class FailedRequestsTest implements Meter {
         }
 
         @Override
-        public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-            bug();
-        }
-
-        @Override
         public void close(String why) {
             isClosed = true;
         }

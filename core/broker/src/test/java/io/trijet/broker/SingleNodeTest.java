@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.broker.log.LogChecksum;
+import io.trijet.broker.request.RequestProcessor;
 import io.trijet.broker.view.Rejection;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -404,6 +405,28 @@ class SingleNodeTest {
 
         assertThat(codes).containsOnly(0, ResponseCode.SYSTEM_BUSY).contains(ResponseCode.SYSTEM_BUSY);
         assertThat(cluster.node(0).count(BrokerMetric.REQUESTS_BUSY)).isPositive();
+    }
+
+    @Test
+    void a_stalled_event_loop_holds_a_bounded_number_of_bytes_and_then_rejects_as_busy() {
+        var machine = cluster.node(0).machine;
+        machine.loops(8);
+        cluster.start();
+        var client = new TestClient(cluster, cluster.node(0), machine.lane("another"));
+        var body = "m".repeat(1 << 17);
+        assertThat(client.await(client.sendMessage("T", 0, body, MessageProperties.NONE))
+                        .code())
+                .isZero();
+        machine.lane(cluster.node(0).config.shards().getFirst()).stallUntil(cluster.world.nanos() + 1_000_000_000);
+
+        var numbers = new ArrayList<Integer>();
+        int fitting = RequestProcessor.MAX_HANDED_OVER_BYTES / body.length();
+        for (int i = 0; i <= fitting; i++) numbers.add(client.sendMessage("T", 0, body, MessageProperties.NONE));
+        var codes = numbers.stream().map(number -> client.await(number).code()).toList();
+
+        assertThat(codes.subList(0, fitting)).containsOnly(0);
+        assertThat(codes.getLast()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(cluster.node(0).count(BrokerMetric.REQUESTS_BUSY)).isOne();
     }
 
     @Test

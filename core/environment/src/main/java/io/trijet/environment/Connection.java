@@ -2,11 +2,12 @@
 package io.trijet.environment;
 
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 
 /// A client's connection as the broker sees it.
 ///
-/// Thread-safe. Frames pushed from one thread are sent in order; frames pushed during one pass of a lane are sent
-/// together.
+/// Thread-safe. Each push is a whole frame, because another thread's may come between two pushes. Frames pushed from
+/// one thread are sent in order; frames pushed during one pass of a lane are sent together.
 public interface Connection {
     /// The client's address.
     Address remote();
@@ -14,9 +15,17 @@ public interface Connection {
     /// Sends bytes, read before the call returns. Does nothing on a closed connection.
     void push(MemorySegment bytes);
 
-    /// Sends `head` (read before the call returns) followed by `body`, which must stay valid until `whenDone`
+    /// Sends `head` (read before the call returns) followed by the parts of `body`, which must stay valid until
+    /// `whenDone`
     /// runs. That runs once, on any thread, also when the connection is or gets closed.
-    void push(MemorySegment head, MemorySegment body, Runnable whenDone);
+    default void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
+        long bodyBytes = body.stream().mapToLong(MemorySegment::byteSize).sum();
+        var whole = MemorySegment.ofArray(new byte[Math.toIntExact(head.byteSize() + bodyBytes)]);
+        var rest = whole.copyFrom(head).asSlice(head.byteSize());
+        for (var part : body) rest = rest.copyFrom(part).asSlice(part.byteSize());
+        whenDone.run();
+        push(whole);
+    }
 
     /// Closes the connection and logs the reason. This also answers a sender: clients try another broker name
     /// at once.

@@ -8,7 +8,9 @@ import io.trijet.runtime.KernelThread.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +87,20 @@ public final class BlockedLoopDetector implements AutoCloseable {
     public long silentNanos() {
         long now = clock.nanos();
         return loops.stream().mapToLong(one -> now - one.ranNanos).max().orElse(0);
+    }
+
+    /// Waits until every loop has run a task; false if one has not within that time. Not on a loop.
+    public boolean areAllRunning(Duration patience) {
+        var ran = new CountDownLatch(loops.size());
+        try {
+            for (var one : loops) one.loop.execute(ran::countDown);
+            return ran.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /// True if a loop has just been standing still in a system call that not even SIGKILL interrupts. Any

@@ -10,6 +10,7 @@ import io.trijet.runtime.metrics.ServerMetric;
 import java.lang.foreign.MemorySegment;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /// Receivers of the members' messages: one for each channel, called on its own lane.
@@ -17,15 +18,19 @@ import java.util.function.Consumer;
 final class ChannelReceivers {
     private final Map<String, Registered> receivers = new ConcurrentSkipListMap<>();
     private final Meter meter;
+    private final long maxWaitingBytes;
 
-    private record Registered(Lane lane, Receiver receiver) {}
+    /// `waitingBytes`: of the copies on their way to a lane on another loop.
+    private record Registered(Lane lane, Receiver receiver, AtomicLong waitingBytes) {}
 
-    ChannelReceivers(Meter meter) {
+    /// Messages for a lane are dropped while more than `maxWaitingBytes` wait for it.
+    ChannelReceivers(Meter meter, long maxWaitingBytes) {
+        this.maxWaitingBytes = maxWaitingBytes;
         this.meter = meter;
     }
 
     void add(String channel, Lane lane, Receiver receiver) {
-        receivers.put(channel, new Registered(lane, receiver));
+        receivers.put(channel, new Registered(lane, receiver, new AtomicLong()));
     }
 
     /// All of them.
@@ -41,8 +46,18 @@ final class ChannelReceivers {
             return;
         }
         meter.add(ServerMetric.MEMBER_BYTES_RECEIVED, message.message().byteSize());
-        var bytes = to.lane().isCurrent() ? message.message() : copyOf(message.message(), MemorySegment.NULL);
-        EventLoops.deliver(to.lane(), () -> to.receiver().received(peer, bytes));
+        if (to.lane().isCurrent())
+            EventLoops.deliver(to.lane(), () -> to.receiver().received(peer, message.message()));
+        else if (to.waitingBytes().get() > maxWaitingBytes) meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
+        else post(to, peer, copyOf(message.message(), MemorySegment.NULL));
+    }
+
+    private static void post(Registered to, NodeId peer, MemorySegment copy) {
+        to.waitingBytes().addAndGet(copy.byteSize());
+        to.lane().post(() -> {
+            to.waitingBytes().addAndGet(-copy.byteSize());
+            to.receiver().received(peer, copy);
+        });
     }
 
     /// Both parts as one message.

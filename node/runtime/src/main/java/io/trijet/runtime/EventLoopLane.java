@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
+import io.netty.channel.EventLoop;
 import io.netty.channel.SingleThreadEventLoop;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -21,6 +24,7 @@ public final class EventLoopLane implements Lane {
     private final String name;
     private final SingleThreadEventLoop loop;
     private final EventLoopPass passEnd;
+    private final Executor inbox;
     private final Clock clock;
     private final int limit;
     private final Consumer<Throwable> whenFailed;
@@ -40,17 +44,23 @@ public final class EventLoopLane implements Lane {
         this.name = name;
         this.loop = place.loop();
         this.passEnd = place.passEnd();
+        this.inbox = place.inbox();
         this.clock = clock;
         this.limit = limit;
         this.whenFailed = whenFailed;
     }
 
-    /// An event loop and the object for the end of its passes.
-    record LoopAndPassEnd(SingleThreadEventLoop loop, EventLoopPass passEnd) {}
+    /// An event loop, the object for the end of its passes, and the way to give it a task.
+    record LoopAndPassEnd(SingleThreadEventLoop loop, EventLoopPass passEnd, Executor inbox) {}
+
+    /// The loop on which connections reach this lane without a change of threads.
+    public EventLoop loop() {
+        return loop;
+    }
 
     @Override
     public void post(Runnable task) {
-        loop.execute(() -> enter(task));
+        inbox.execute(() -> enter(task));
     }
 
     @Override
@@ -59,7 +69,7 @@ public final class EventLoopLane implements Lane {
             offered.decrementAndGet();
             return false;
         }
-        loop.execute(() -> {
+        inbox.execute(() -> {
             offered.decrementAndGet();
             enter(task);
         });
@@ -103,6 +113,8 @@ public final class EventLoopLane implements Lane {
             task.run();
         } catch (Throwable e) {
             failed = true;
+            // When the node stops, its loops end one after the other.
+            if (e instanceof RejectedExecutionException && loop.isShuttingDown()) return;
             LOG.error("lane failed, its state is no longer trusted lane={}", name, e);
             whenFailed.accept(e);
         }

@@ -19,16 +19,19 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.runtime.EventLoopLane.LoopAndPassEnd;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The node's event loops, on which all lanes, client connections and member connections run.
 ///
-/// One loop by default: with few cores a second one costs more in wake-ups than it gains. Loops use epoll if
-/// Netty's native library can be loaded, else NIO. Their threads are never interrupted, because that would
+/// The first loop has the member network and the node's small lanes; other lanes are spread over all loops. Loops use
+/// epoll if Netty's native library can be loaded, else NIO. Their threads are never interrupted, because that would
 /// close the files they write.
 public final class EventLoops implements AutoCloseable {
     private final MultiThreadIoEventLoopGroup group;
@@ -40,6 +43,7 @@ public final class EventLoops implements AutoCloseable {
     private final int laneLimit;
     private final Consumer<Throwable> whenFailed;
     private final FailedRequests failedRequests;
+    private int spreadLanes;
 
     public EventLoops(int count, Clock clock, int laneLimit, Consumer<Throwable> whenFailed) {
         this.epoll = Epoll.isAvailable();
@@ -57,20 +61,33 @@ public final class EventLoops implements AutoCloseable {
         }
     }
 
-    /// The lane for a name; the same name always gives the same lane. Lanes are assigned to the loops in turn.
+    /// The lane for a name; the same name always gives the same lane. New lanes are assigned to the loops in turn,
+    /// beginning with the second.
     public EventLoopLane lane(String name) {
+        return lane(name, () -> List.copyOf(all()).get(++spreadLanes % passEnds.size()));
+    }
+
+    /// Like `lane`, but a new lane is assigned to the first loop.
+    public EventLoopLane laneBesideNetwork(String name) {
+        return lane(name, this::first);
+    }
+
+    private EventLoopLane lane(String name, Supplier<SingleThreadEventLoop> loop) {
         lock.lock();
         try {
-            return lanes.computeIfAbsent(name, this::newLane);
+            return lanes.computeIfAbsent(name, _ -> newLane(name, loop.get()));
         } finally {
             lock.unlock();
         }
     }
 
-    private EventLoopLane newLane(String name) {
-        var loop = (SingleThreadEventLoop) group.next();
-        return new EventLoopLane(
-                name, new LoopAndPassEnd(loop, passEndOf(loop)), clock, laneLimit, whenFailed, failedRequests);
+    private EventLoopLane newLane(String name, SingleThreadEventLoop loop) {
+        var place = new LoopAndPassEnd(loop, passEndOf(loop), inboxOf(loop));
+        return new EventLoopLane(name, place, clock, laneLimit, whenFailed, failedRequests);
+    }
+
+    Executor inboxOf(SingleThreadEventLoop loop) {
+        return new LoopInbox(loop, passEnds);
     }
 
     /// Runs `task` at once, as part of this pass, if the caller is on `lane`; else posts it.
@@ -87,7 +104,8 @@ public final class EventLoops implements AutoCloseable {
 
     /// The writer for `channel`, which is registered with one of these loops.
     public SocketWriter outbox(Channel channel) {
-        return new SocketWriter(channel, passEndOf((SingleThreadEventLoop) channel.eventLoop()));
+        var loop = (SingleThreadEventLoop) channel.eventLoop();
+        return new SocketWriter(channel, passEndOf(loop), inboxOf(loop));
     }
 
     Set<SingleThreadEventLoop> all() {

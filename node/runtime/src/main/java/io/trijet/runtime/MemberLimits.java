@@ -7,7 +7,8 @@ import java.time.Duration;
 ///
 /// A connection is closed if a handshake message exceeds `handshakeBytes`, the handshake does not complete within
 /// `handshakeDeadline`, there are already `unproven` unauthenticated connections, or a frame exceeds `frameBytes`. A
-/// message is dropped if more than `outboundBytes` would be queued for a member. A member that sends nothing for
+/// message is dropped if more than `outboundBytes` would be queued for a member, or half as many wait for a lane. A
+/// member that sends nothing for
 /// `silence` is considered down. Reconnection uses exponential backoff from `firstPause` to `longestPause`.
 public record MemberLimits(
         int handshakeBytes,

@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.runtime.tls.TlsMode;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Connection state for one other member: its address, the current connection, and when to dial again.
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class MemberLink {
     final NodeId peer;
     final Address address;
+
+    /// Of the messages that other threads have sent, and that the network's loop has not taken yet.
+    final AtomicLong handedOverBytes = new AtomicLong();
+
     private final MemberLimits limits;
     private Duration pause;
     private boolean wasTls;
@@ -49,6 +54,6 @@ final class MemberLink {
 
     long queuedBytes() {
         var up = connection;
-        return up == null ? 0 : up.queuedBytes();
+        return handedOverBytes.get() + (up == null ? 0 : up.queuedBytes());
     }
 }

@@ -5,6 +5,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +31,7 @@ public final class SocketWriter {
 
     private final Channel channel;
     private final EventLoopPass passEnd;
+    private final Executor inbox;
     private final AtomicLong queued = new AtomicLong();
     /// Null while nothing is collected.
     private @Nullable ByteBuf gathering;
@@ -36,7 +40,8 @@ public final class SocketWriter {
     private long sent;
     private long borrowed;
 
-    SocketWriter(Channel channel, EventLoopPass passEnd) {
+    SocketWriter(Channel channel, EventLoopPass passEnd, Executor inbox) {
+        this.inbox = inbox;
         this.channel = channel;
         this.passEnd = passEnd;
     }
@@ -62,8 +67,22 @@ public final class SocketWriter {
         room(Math.toIntExact(bytes.byteSize())).writeBytes(bytes.asByteBuffer());
     }
 
-    /// Sends `body`, which stays valid until `whenDone` runs, after the collected bytes.
-    public void addBorrowed(MemorySegment body, Runnable whenDone) {
+    /// Runs `task` on the channel's loop. Any thread.
+    public void onLoop(Runnable task) {
+        inbox.execute(task);
+    }
+
+    /// Sends the parts of `body`, which stay valid until `whenDone` runs, after the collected bytes.
+    public void addBorrowed(List<MemorySegment> body, Runnable whenDone) {
+        var left = new AtomicInteger(body.size() + 1);
+        Runnable partDone = () -> {
+            if (left.decrementAndGet() == 0) whenDone.run();
+        };
+        for (var part : body) addBorrowed(part, partDone);
+        partDone.run();
+    }
+
+    private void addBorrowed(MemorySegment body, Runnable whenDone) {
         if (isClosed()) {
             whenDone.run();
         } else if (body.byteSize() < BORROW_FROM) {

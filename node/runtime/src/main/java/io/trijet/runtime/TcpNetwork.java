@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;
     private final EventLoops loops;
     private final SingleThreadEventLoop loop;
+    private final Executor inbox;
     private final MemberAddresses addresses;
     private final PortTls tls;
     private final ClusterSecret secret;
@@ -58,6 +60,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private final Map<NodeId, MemberLink> links = new ConcurrentSkipListMap<>();
     private final ChannelReceivers receivers;
     private final JoinConnections visits;
+    private volatile boolean isMuted;
     private int unproven;
     private boolean closed;
     private boolean dials;
@@ -68,13 +71,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
             EventLoops loops, MemberAddresses addresses, PortTls tls, MemberLimits limits, Clock clock, Meter meter) {
         this.loops = loops;
         this.loop = loops.first();
+        this.inbox = loops.inboxOf(loop);
         this.addresses = addresses;
         this.tls = tls;
         this.secret = addresses.secret().orElseGet(ClusterSecret::none);
         this.limits = limits;
         this.meter = meter;
         this.rejections = new RejectionLog(LOG, clock);
-        this.receivers = new ChannelReceivers(meter);
+        this.receivers = new ChannelReceivers(meter, limits.outboundBytes() / 2);
         this.visits = new JoinConnections(addresses, limits);
         addresses.members().forEach((node, address) -> {
             if (!node.equals(addresses.self())) links.put(node, new MemberLink(node, address, limits));
@@ -131,7 +135,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
     @Override
     public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
         var link = channel.equals(JOINING) ? visits.find(to) : links.get(to);
-        if (link == null) { // It left the cluster, or has not come yet.
+        // Without a link it has left the cluster, or has not come yet.
+        if (link == null || isMuted || link.handedOverBytes.get() > limits.outboundBytes()) {
             meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
             return;
         }
@@ -141,8 +146,17 @@ public final class TcpNetwork implements Network, AutoCloseable {
             sendHere(link, name, head, body);
         } else {
             var message = ChannelReceivers.copyOf(head, body);
-            loop.execute(() -> sendHere(link, name, message, MemorySegment.NULL));
+            link.handedOverBytes.addAndGet(message.byteSize());
+            inbox.execute(() -> {
+                sendHere(link, name, message, MemorySegment.NULL);
+                link.handedOverBytes.addAndGet(-message.byteSize());
+            });
         }
+    }
+
+    /// While muted, all messages to members are dropped. Any thread.
+    public void mute(boolean wanted) {
+        isMuted = wanted;
     }
 
     private void sendHere(MemberLink link, byte[] channel, MemorySegment head, MemorySegment body) {
@@ -174,7 +188,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     /// A configured address counts, not this one: the machine may have moved since.
     @Override
     public void admit(NodeId member, Address address) {
-        loop.execute(() -> {
+        inbox.execute(() -> {
             if (member.equals(addresses.self()) || links.containsKey(member)) return;
             var link = new MemberLink(member, address, limits);
             links.put(member, link);
@@ -184,7 +198,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
     @Override
     public void dismiss(NodeId member) {
-        loop.execute(() -> {
+        inbox.execute(() -> {
             var link = links.remove(member);
             if (link == null) return;
             var up = link.connection;

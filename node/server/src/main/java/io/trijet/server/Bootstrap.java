@@ -35,7 +35,7 @@ final class Bootstrap {
     Bootstrap(ServerConfig config, EventLoops loops, TcpNetwork network) {
         this.config = config;
         this.network = network;
-        lane = loops.lane("cluster forming");
+        lane = loops.laneBesideNetwork("cluster forming");
     }
 
     /// Returns once a broker may run on the data directory: at once, unless the cluster must be formed or joined first.

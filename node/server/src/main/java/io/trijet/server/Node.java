@@ -21,6 +21,7 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
+import io.trijet.replication.detector.FailureDetector;
 import io.trijet.runtime.BlockedLoopDetector;
 import io.trijet.runtime.EventLoopLane;
 import io.trijet.runtime.EventLoops;
@@ -34,6 +35,7 @@ import io.trijet.runtime.archive.Archive;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.tls.NodeTls;
 import io.trijet.server.registration.Registrations;
+import io.trijet.shard.config.NodeConfig;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -47,11 +49,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,7 +128,7 @@ public final class Node implements AutoCloseable {
         this.archive = archive;
         this.facts = facts;
         this.bootstrap = new Bootstrap(config, loops, network);
-        this.ports = new ShardPorts(config, listener, this::handle);
+        this.ports = new ShardPorts(config, listener, loops, this::handle);
         this.grpc = new GrpcEntrance(config, loops, tls, listener, meter);
         this.addedNames = new AddedBrokerNames(whenFailed);
         this.member = config.memberAddresses().listen();
@@ -145,6 +147,8 @@ public final class Node implements AutoCloseable {
         var tls = tls(config, meter);
         var loops = new EventLoops(config.loops().count(), clock, config.loops().laneLimit(), whenFailed);
         loops.failedRequests().countIn(meter);
+        List.of(FailureDetector.CHANNEL, NodeConfig.FORWARD_CHANNEL).forEach(loops::laneBesideNetwork);
+        config.node().shards().forEach(loops::lane);
         var network =
                 new TcpNetwork(loops, config.memberAddresses(), tls.members(), MemberLimits.DEFAULT, clock, meter);
         var archive = config.archive().map(settings -> Archive.open(settings, meter));
@@ -153,7 +157,7 @@ public final class Node implements AutoCloseable {
                 loops::lane,
                 disk,
                 network,
-                RandomGenerator.of("L64X128MixRandom"),
+                () -> ThreadLocalRandom.current().nextLong(),
                 meter,
                 archive.map(storage -> storage));
         var facts = new AtomicReference<>(facts(config, began, Map.of()));
@@ -166,13 +170,12 @@ public final class Node implements AutoCloseable {
                 (frame, connection) -> served(handed).handle(frame, connection, 0),
                 clock,
                 meter);
-        var detector = detector(loops, config, clock, listener);
+        var detector = detector(loops, config, clock, listener, network);
         var registrations = new Registrations(config.registration(), meter);
         var queries = new NodeQueries(
                 () -> Optional.ofNullable(handed.get())
                         .filter(node -> node.serving)
                         .flatMap(Node::broker),
-                loops.lane(config.node().shards().getFirst()),
                 () -> waitsFor(handed).or(listener::trouble),
                 detector,
                 () -> warnings(tls, lastFailure, registrations, archive, handed));
@@ -258,11 +261,20 @@ public final class Node implements AutoCloseable {
         return Optional.ofNullable(node.get()).flatMap(known -> known.bootstrap.waitsFor());
     }
 
-    /// A blocked loop makes the node reject clients after the same delay as a lost quorum.
+    /// A blocked loop makes the node reject clients after the same delay as a lost quorum. If other loops still run,
+    /// they fall silent toward the members, or the node would keep leaderships that no client can reach.
     private static BlockedLoopDetector detector(
-            EventLoops loops, ServerConfig config, SystemClock clock, Listener listener) {
+            EventLoops loops, ServerConfig config, SystemClock clock, Listener listener, TcpNetwork network) {
         var delays = config.node().settings().admission();
-        var reaction = new BlockedLoopDetector.Reaction(listener::cutOff, listener::restore);
+        var reaction = new BlockedLoopDetector.Reaction(
+                () -> {
+                    listener.cutOff();
+                    network.mute(config.loops().count() > 1);
+                },
+                () -> {
+                    network.mute(false);
+                    listener.restore();
+                });
         return BlockedLoopDetector.start(loops, clock, delays.shut(), delays.open(), reaction);
     }
 
@@ -287,7 +299,7 @@ public final class Node implements AutoCloseable {
         recovered().start();
         network.dial();
         var addresses = new LinkedHashMap<String, String>();
-        addresses.put("broker", listener.listen(config.listening().broker()).toString());
+        addresses.put("broker", ports.openFirst().toString());
         var advertised = config.node().member(config.node().self()).broker();
         addresses.put("advertised", advertised.toString());
         var nameServer = config.listening().nameServer();
@@ -342,7 +354,7 @@ public final class Node implements AutoCloseable {
                 .forEach((name, address) ->
                         line.append(' ').append(name).append('=').append(address));
         LOG.info(
-                "node started node={} cluster={} mode={} flush={} groups={}{} transport={} millis={}",
+                "node started node={} cluster={} mode={} flush={} groups={}{} transport={} loops={} millis={}",
                 config.node().self(),
                 config.node().cluster(),
                 config.node().mode().name().toLowerCase(Locale.ROOT),
@@ -350,6 +362,7 @@ public final class Node implements AutoCloseable {
                 recovered().config().shards(),
                 line,
                 loops.transport(),
+                config.loops().count(),
                 Duration.between(facts.startedAt(), Instant.now()).toMillis());
     }
 

@@ -6,6 +6,7 @@ import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.MalformedFrameException;
+import io.trijet.runtime.EventLoops;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -13,13 +14,18 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the client ports of the shards after the first, and those of the VIP channel. Each is added to the `addresses`
-/// that the process reports.
+/// Opens the client ports of the shards, and those of the VIP channel. Each is added to the `addresses` that the
+/// process
+/// reports.
+///
+/// Where several shards have a port each, its connections run on their shard's event loop, so that a request does not
+/// change threads. A port for everything spreads its connections over all loops.
 final class ShardPorts {
     private static final Logger LOG = LoggerFactory.getLogger(ShardPorts.class);
 
     private final ServerConfig config;
     private final Listener listener;
+    private final EventLoops loops;
     private final Handler handler;
 
     /// Takes a frame that came to the address of the shard with this number.
@@ -27,13 +33,27 @@ final class ShardPorts {
         void handle(MemorySegment frame, Connection connection, int shard) throws MalformedFrameException;
     }
 
-    ShardPorts(ServerConfig config, Listener listener, Handler handler) {
+    ShardPorts(ServerConfig config, Listener listener, EventLoops loops, Handler handler) {
+        this.loops = loops;
         this.config = config;
         this.listener = listener;
         this.handler = handler;
     }
 
-    /// Of the shards that the node starts with.
+    /// Of the first shard. Returns the bound address.
+    Address openFirst() throws IOException {
+        return listen(config.node().shards().getFirst(), 0, config.listening().broker());
+    }
+
+    private Address listen(String shard, int number, Address address) throws IOException {
+        boolean hasPortEach = config.listening().more().stream().anyMatch(other -> other.shard() > 0);
+        return listener.listen(
+                address,
+                (frame, connection) -> handler.handle(frame, connection, number),
+                hasPortEach || number > 0 ? loops.lane(shard).loop() : loops.group());
+    }
+
+    /// Of the other shards that the node starts with.
     void open(List<String> shards, Map<String, String> addresses) throws IOException {
         for (var address : config.listening().more()) open(shards.get(address.shard()), address, addresses);
         for (int number = config.node().shards().size(); number < shards.size(); number++)
@@ -52,8 +72,7 @@ final class ShardPorts {
     private void open(String shard, ServerConfig.ClientAddress address, Map<String, String> addresses)
             throws IOException {
         try {
-            var bound = listener.listen(
-                    address.listen(), (frame, connection) -> handler.handle(frame, connection, address.shard()));
+            var bound = listen(shard, address.shard(), address.listen());
             if (!address.isOptional()) addresses.put("group." + shard, bound.toString());
         } catch (IOException e) {
             if (!address.isOptional())

@@ -36,11 +36,6 @@ public final class BrokerAttack implements FuzzTarget {
         public void push(MemorySegment bytes) {}
 
         @Override
-        public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-            whenDone.run();
-        }
-
-        @Override
         public void close(String why) {
             isClosed = true;
         }

@@ -12,6 +12,6 @@ public final class Outboxes {
 
     /// Nothing may be added to it.
     public static SocketWriter of(Channel channel) {
-        return new SocketWriter(channel, NEVER_ENDS);
+        return new SocketWriter(channel, NEVER_ENDS, channel.eventLoop());
     }
 }

@@ -5,7 +5,9 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -101,13 +103,15 @@ public final class SimulatedConnection implements Connection {
     }
 
     @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+    public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         byte[] copiedHead = NetworkEndpoint.copy(head, MemorySegment.NULL);
         boolean swallowed = isClosedAtServer;
         leave(() -> {
             // Read late on purpose: callers must keep the body valid until `whenDone`.
-            byte[] whole = NetworkEndpoint.copy(MemorySegment.ofArray(copiedHead), body);
-            if (!swallowed) toClient.add(whole, this::atClient);
+            var whole = new ByteArrayOutputStream();
+            whole.writeBytes(copiedHead);
+            for (var part : body) whole.writeBytes(part.toArray(ValueLayout.JAVA_BYTE));
+            if (!swallowed) toClient.add(whole.toByteArray(), this::atClient);
             whenDone.run();
         });
     }

@@ -30,7 +30,7 @@ final class SimulatedConnectionTest {
         connection.send(text("what a long request"));
         connection.send(text(", and another"));
         connection.push(text("answer one, "));
-        connection.push(text("head"), text(" and body"), () -> heard.add("done"));
+        connection.push(text("head"), List.of(text(" and"), text(" body")), () -> heard.add("done"));
         world.runFor(10 * MILLI);
         assertThat(atServer.toString()).isEqualTo("what a long request, and another");
         assertThat(atClient.toString()).isEqualTo("answer one, head and body");

@@ -37,6 +37,9 @@ import java.util.function.Consumer;
 /// Owned by the shard's lane. Until the shard is ready, requests that any replica could serve are rejected by closing
 /// their connection, so clients move to another node immediately.
 public final class RequestProcessor {
+    /// The most bytes of requests that wait to change from other event loops to this shard's.
+    public static final int MAX_HANDED_OVER_BYTES = 32 << 20;
+
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
     public record Elsewhere(Forwarder forwarder, FailureDetector detector, PendingRequestLimit parked) {}
@@ -49,6 +52,8 @@ public final class RequestProcessor {
     private final ResponseWriter answers = new ResponseWriter();
     private final Consumer<ArrivedRequest> again = this::serve;
     private final PendingRequests pendingRequests;
+    private final PendingRequestLimit handedOver =
+            new PendingRequestLimit("handed-over", Integer.MAX_VALUE, MAX_HANDED_OVER_BYTES);
     private final BooleanSupplier isServing;
     private final Clock clock;
     private final Meter meter;
@@ -88,10 +93,22 @@ public final class RequestProcessor {
             serve(request);
             return;
         }
-        var own = request.own();
-        if (context.lane().offer(() -> serve(own)) || request.isOneWay()) return;
+        if (handOver(request)) return;
         meter.add(BrokerMetric.REQUESTS_BUSY, 1);
         request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] the broker is busy; try again");
+    }
+
+    /// False if too many requests or bytes wait for the lane.
+    private boolean handOver(ArrivedRequest request) {
+        long bytes = request.body().byteSize();
+        if (!handedOver.take(bytes)) return false;
+        var own = request.own();
+        boolean isTaken = context.lane().offer(() -> {
+            handedOver.give(bytes);
+            serve(own);
+        });
+        if (!isTaken) handedOver.give(bytes);
+        return isTaken;
     }
 
     /// What a client answers to a question of this node. Any thread.

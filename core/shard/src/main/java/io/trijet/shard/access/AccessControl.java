@@ -116,8 +116,7 @@ public final class AccessControl {
     /// Takes in what a client sends. Empty if it is not served: then it was answered, or the client finds its
     /// connection closed and tries again.
     public Optional<ArrivedRequest> admit(Frame frame, Connection connection) {
-        var users = table();
-        if (settings.mode() == AccessMode.DISABLED && !isGuarded(users, frame.code()))
+        if (settings.mode() == AccessMode.DISABLED && !isGuarded(table(), frame.code()))
             return frames.read(frame, connection);
         var tooEarly = tooEarly();
         if (tooEarly.isPresent()) {
@@ -125,6 +124,8 @@ public final class AccessControl {
             connection.close(tooEarly.get());
             return Optional.empty();
         }
+        // Only now: the table may have become current on another event loop.
+        var users = table();
         var name = frame.fields().get(RequestSignature.ACCESS_KEY);
         var user = name == null ? null : users.user(name);
         var stranger = faultOfSender(name, user, on(frame));

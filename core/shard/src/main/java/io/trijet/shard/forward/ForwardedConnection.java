@@ -54,19 +54,6 @@ public final class ForwardedConnection implements RemoteClientConnection {
     }
 
     @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-        if (head.byteSize() + body.byteSize() > MAX_ANSWER_BYTES) {
-            close("the response is too large to be forwarded");
-        } else if (end()) {
-            var both = MemorySegment.ofArray(new byte[Math.toIntExact(ForwardedMessage.HEAD_BYTES + head.byteSize())]);
-            MemorySegment.copy(answer().head(), 0, both, 0, ForwardedMessage.HEAD_BYTES);
-            MemorySegment.copy(head, 0, both, ForwardedMessage.HEAD_BYTES, head.byteSize());
-            network.send(via, NodeConfig.FORWARD_CHANNEL, both, body);
-        }
-        whenDone.run();
-    }
-
-    @Override
     public void close(String why) {
         if (end()) report(new ForwardedMessage.Closed(request.boot(), request.id()));
     }

@@ -84,12 +84,6 @@ public final class OneWayRequests {
         }
 
         @Override
-        public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-            whenDone.run();
-            end();
-        }
-
-        @Override
         public void close(String why) {
             if (end()) meter.add(BrokerMetric.ONE_WAY_REQUESTS_ABANDONED, 1);
         }

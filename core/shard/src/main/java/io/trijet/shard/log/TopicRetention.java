@@ -94,7 +94,8 @@ public final class TopicRetention {
     public void everySecond() {
         if (!isReady() || (retentions.isEmpty() && sizes.isEmpty())) return;
         // A node that was away may not know yet that a topic is to be kept longer now.
-        if (!sources.isCatalogCurrent.getAsBoolean()) return;
+        // It may have learned that just now, on another event loop, so the catalog is read again.
+        if (!sources.isCatalogCurrent.getAsBoolean() || !isReady()) return;
         long now = context.clock().nanos();
         if (left.isEmpty() && now - roundNanos >= context.config().limits().get(Limit.RETENTION_INTERVAL)) {
             roundNanos = now;

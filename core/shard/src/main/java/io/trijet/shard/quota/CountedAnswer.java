@@ -4,6 +4,7 @@ package io.trijet.shard.quota;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.FrameHead;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 
 /// Counts the messages that a client receives.
 final class CountedAnswer extends AnswerPath {
@@ -26,8 +27,8 @@ final class CountedAnswer extends AnswerPath {
     }
 
     @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-        count(body);
+    public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
+        body.forEach(this::count);
         client.push(head, body, whenDone);
     }
 

@@ -31,9 +31,11 @@ final class OpenConnections {
             sweptNanos = nowNanos;
             lastContactNanos.values().removeIf(heard -> isSilent(heard, nowNanos));
         }
-        if (lastContactNanos.size() >= max) return Received.TOO_MANY;
+        // Counted first, so that two threads cannot both take the last place.
         lastContactNanos.put(client, nowNanos);
-        return Received.NEW;
+        if (lastContactNanos.size() <= max) return Received.NEW;
+        lastContactNanos.remove(client);
+        return Received.TOO_MANY;
     }
 
     void closed(Address client) {

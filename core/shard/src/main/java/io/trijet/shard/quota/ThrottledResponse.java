@@ -4,6 +4,7 @@ package io.trijet.shard.quota;
 import io.trijet.environment.Connection;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.List;
 
 /// Delays a client's response until a given time.
 final class ThrottledResponse extends AnswerPath {
@@ -27,7 +28,7 @@ final class ThrottledResponse extends AnswerPath {
 
     /// Answers to sends have no such body: it would be held on to for as long.
     @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+    public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         client.push(head, body, whenDone);
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -41,15 +42,7 @@ public final class InternalConnection implements Connection {
 
     @Override
     public void push(MemorySegment bytes) {
-        push(bytes, MemorySegment.NULL, () -> {});
-    }
-
-    @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-        var whole = MemorySegment.ofArray(new byte[Math.toIntExact(head.byteSize() + body.byteSize())]);
-        MemorySegment.copy(head, 0, whole, 0, head.byteSize());
-        MemorySegment.copy(body, 0, whole, head.byteSize(), body.byteSize());
-        whenDone.run();
+        var whole = MemorySegment.ofArray(bytes.toArray(ValueLayout.JAVA_BYTE));
         try {
             receive(Optional.of(FrameCodec.decode(whole, limits)));
         } catch (MalformedFrameException e) {

@@ -43,9 +43,8 @@ public final class ResponseWriter {
 
     private void pass(ArrivedRequest request, Response response, List<LogView> body, long bytes) {
         var head = writer.responseHead(request.format(), response, bytes);
-        for (var view : body) {
-            request.connection().push(head, view.bytes(), view::close);
-            head = Response.NO_BODY;
-        }
+        var views = List.copyOf(body);
+        var parts = views.stream().map(LogView::bytes).toList();
+        request.connection().push(head, parts, () -> views.forEach(LogView::close));
     }
 }

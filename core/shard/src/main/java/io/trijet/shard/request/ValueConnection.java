@@ -10,10 +10,4 @@ public interface ValueConnection extends Connection {
     default void push(MemorySegment bytes) {
         throw new AssertionError("a frame for " + remote() + ", which accepts only values");
     }
-
-    @Override
-    default void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
-        whenDone.run();
-        push(head);
-    }
 }

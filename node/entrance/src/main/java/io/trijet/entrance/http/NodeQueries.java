@@ -12,7 +12,6 @@ import io.trijet.broker.upgrade.UpgradeOutcome;
 import io.trijet.broker.view.NodeView;
 import io.trijet.entrance.login.Person;
 import io.trijet.entrance.metrics.StoredTimes.Place;
-import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.OperatorAccess;
@@ -48,35 +47,27 @@ public final class NodeQueries implements HttpAccess.Users {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private final Supplier<Optional<BrokerNode>> node;
-    private final Lane lane;
     private final Supplier<Optional<String>> portTrouble;
     private final BlockedLoopDetector loops;
     private final Supplier<List<String>> warnings;
 
-    /// `node` is empty until the log is recovered; `lane` is the one whose health stands for the node's;
-    /// `portTrouble` says why a port for clients is closed that should be open; `warnings` are the process's own.
+    /// `node` is empty until the log is recovered; `portTrouble` says why a port for clients is closed that should be
+    /// open; `warnings` are the process's own.
     public NodeQueries(
             Supplier<Optional<BrokerNode>> node,
-            Lane lane,
             Supplier<Optional<String>> portTrouble,
             BlockedLoopDetector loops,
             Supplier<List<String>> warnings) {
         this.node = node;
-        this.lane = lane;
         this.portTrouble = portTrouble;
         this.loops = loops;
         this.warnings = warnings;
     }
 
-    /// True if the lane runs its tasks, or waits for a disk: killing a node that waits for one only takes
+    /// True if all event loops run their tasks, or one waits for a disk: killing a node that waits for one only takes
     /// effect when the disk answers.
     public boolean isAlive() {
-        return loops.isInKernel() || isLaneRunning();
-    }
-
-    private boolean isLaneRunning() {
-        return NodeQueries.<Boolean>ask(QUICK, answer -> lane.post(() -> answer.accept(true)))
-                .orElse(false);
+        return loops.isInKernel() || loops.areAllRunning(QUICK);
     }
 
     /// The node's current view, or the previous one if the lane is too busy; empty at the start.

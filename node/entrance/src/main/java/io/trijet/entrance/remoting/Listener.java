@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.trijet.config.RemotingLimits;
@@ -86,17 +87,20 @@ public final class Listener implements AutoCloseable {
 
     /// Listens on another address and returns the bound one (the port may have been 0).
     public Address listen(Address address) throws IOException {
-        return listen(address, handler);
+        return listen(address, handler, loops.group());
     }
 
-    /// Like `listen`, with another handler for the frames.
-    public Address listen(Address address, FrameHandler own) throws IOException {
-        return listenWith(address, channel -> accept(channel, own));
+    /// Like `listen`, with another handler for the frames, and with its connections on some of the loops only.
+    public Address listen(Address address, FrameHandler own, EventLoopGroup on) throws IOException {
+        return listen(address, bootstrap(channel -> accept(channel, own), on));
     }
 
     /// Like `listen`, for another protocol: `setUp` gets each connection that is admitted, on its loop.
     public Address listenWith(Address address, Consumer<Channel> setUp) throws IOException {
-        var bootstrap = bootstrap(setUp);
+        return listen(address, bootstrap(setUp, loops.group()));
+    }
+
+    private Address listen(Address address, ServerBootstrap bootstrap) throws IOException {
         var bind = bootstrap.bind(address.host(), address.port()).awaitUninterruptibly();
         if (!bind.isSuccess()) {
             throw new IOException(
@@ -110,10 +114,10 @@ public final class Listener implements AutoCloseable {
         return bound;
     }
 
-    private ServerBootstrap bootstrap(Consumer<Channel> setUp) {
+    private ServerBootstrap bootstrap(Consumer<Channel> setUp, EventLoopGroup on) {
         int low = Math.max(1, limits.pauseBytes() / 4);
         return new ServerBootstrap()
-                .group(loops.group())
+                .group(on)
                 .channel(loops.serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, 1024)

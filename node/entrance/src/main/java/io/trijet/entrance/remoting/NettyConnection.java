@@ -10,6 +10,7 @@ import io.trijet.environment.Lane;
 import io.trijet.runtime.SocketWriter;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
@@ -48,21 +49,21 @@ final class NettyConnection implements Connection {
             add(bytes);
         } else {
             var copy = copyOf(bytes);
-            channel.eventLoop().execute(() -> add(copy));
+            outbox.onLoop(() -> add(copy));
         }
     }
 
     @Override
-    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+    public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         if (channel.eventLoop().inEventLoop()) {
             pushHere(head, body, whenDone);
         } else {
             var copy = copyOf(head);
-            channel.eventLoop().execute(() -> pushHere(copy, body, whenDone));
+            outbox.onLoop(() -> pushHere(copy, body, whenDone));
         }
     }
 
-    private void pushHere(MemorySegment head, MemorySegment body, Runnable whenDone) {
+    private void pushHere(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         if (add(head)) outbox.addBorrowed(body, whenDone);
         else whenDone.run();
     }
@@ -115,7 +116,7 @@ final class NettyConnection implements Connection {
     /// time out instead of trying another broker at once.
     void sendAway() {
         if (!isLeaving.compareAndSet(false, true)) return;
-        channel.eventLoop().execute(() -> {
+        outbox.onLoop(() -> {
             outbox.writeAll();
             if (channel instanceof DuplexChannel duplex) closeOutput(duplex);
             else closeSocket();

@@ -69,7 +69,7 @@ final class ClientTlsTest {
 
     private static void echo(MemorySegment frame, Connection from) {
         from.push(frame);
-        from.push(MemorySegment.ofArray(new byte[0]), frame, () -> {});
+        from.push(MemorySegment.ofArray(new byte[0]), List.of(frame), () -> {});
     }
 
     private Socket plain(int port) throws IOException {

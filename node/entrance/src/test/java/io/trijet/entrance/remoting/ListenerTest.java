@@ -504,7 +504,10 @@ class ListenerTest {
         var body = Arena.global().allocate(100_000).fill((byte) 'b');
         handler = (_, connection) -> {
             var head = ByteBuffer.allocate(8).putInt(100_004).put("head".getBytes(StandardCharsets.UTF_8));
-            connection.push(MemorySegment.ofArray(head.array()), body, done::countDown);
+            connection.push(
+                    MemorySegment.ofArray(head.array()),
+                    List.of(body.asSlice(0, 99_990), body.asSlice(99_990)),
+                    done::countDown);
         };
         var socket = connect();
         socket.getOutputStream().write(frame("pull"));
@@ -525,8 +528,8 @@ class ListenerTest {
         socket.close();
         assertThat(closed.await(5, TimeUnit.SECONDS)).isTrue();
         var done = new CountDownLatch(2);
-        connection.push(MemorySegment.NULL, Arena.global().allocate(100_000), done::countDown);
-        connection.push(MemorySegment.NULL, Arena.global().allocate(10), done::countDown);
+        connection.push(MemorySegment.NULL, List.of(Arena.global().allocate(100_000)), done::countDown);
+        connection.push(MemorySegment.NULL, List.of(Arena.global().allocate(10)), done::countDown);
         assertThat(done.await(5, TimeUnit.SECONDS)).isTrue();
         var closedAlready = new CountDownLatch(1);
         connection.onClosed(loops.lane("broker-a"), closedAlready::countDown);

@@ -40,7 +40,7 @@ public enum ServerMetric implements Metric {
     MEMBER_FRAMES_REFUSED(Unit.COUNT, "Member connections closed: corrupt, replayed or oversized frame."),
     MEMBER_CONNECTIONS_REPLACED(Unit.COUNT, "Member connections replaced by newer ones."),
     MEMBER_CONNECTIONS_SILENT(Unit.COUNT, "Silent member connections closed."),
-    MEMBER_MESSAGES_DROPPED(Unit.COUNT, "Outgoing peer messages dropped: disconnected or queue full."),
+    MEMBER_MESSAGES_DROPPED(Unit.COUNT, "Peer messages dropped: disconnected or queue full."),
     MEMBER_MESSAGES_UNHEARD(Unit.COUNT, "Peer messages on a channel without a receiver."),
     MEMBER_MESSAGES_SENT(Unit.COUNT, "Peer messages sent."),
     MEMBER_BYTES_SENT(Unit.BYTES, "Message bytes sent to members."),

@@ -6,7 +6,7 @@ import io.trijet.harness.cluster.NodePlan;
 import java.io.IOException;
 
 /// One cluster for all tests of a process that break nothing: three nodes with three broker names, in `raft`, with
-/// patient time-outs. Ends with the process.
+/// patient time-outs and the event loops of a large machine. Ends with the process.
 public final class SharedCluster {
     private static final TestCluster CLUSTER = start();
 
@@ -14,7 +14,7 @@ public final class SharedCluster {
 
     private static TestCluster start() {
         try {
-            return TestCluster.raft().patient().start();
+            return TestCluster.raft().patient().with("loops", "4").start();
         } catch (Exception e) {
             throw new IllegalStateException("the shared cluster did not start", e);
         }
