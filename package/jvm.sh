@@ -147,3 +147,28 @@ heap_for_node() {
   fi
   printf '%sm' $mib
 }
+
+# The processors of the machine, or fewer if this container has a quota.
+machine_processors() {
+  local count quota= period=
+  count=$(nproc 2>/dev/null) || count=1
+  [ ! -r /sys/fs/cgroup/cpu.max ] || read -r quota period </sys/fs/cgroup/cpu.max
+  [[ ! $quota =~ ^[0-9]+$ ]] || [ $((quota / period)) -ge "$count" ] || count=$((quota / period))
+  printf '%s' "$count"
+}
+
+# Puts heap and collector for a node that has this machine to itself in front of TRIJET_NODE_OPTIONS, so that the
+# operator's choice wins. "$@" is as for heap_for_node. The serial collector stops all event loops and works with one
+# thread, so from 4 processors and a heap of 1 GiB on it is G1.
+size_node() {
+  local heap=${TRIJET_NODE_HEAP:-} options= mib
+  if [ -z "$heap" ]; then
+    heap=$(heap_for_node "$@")
+    options=-Xmx$heap
+  fi
+  case $heap in *[gG]) mib=$((${heap%?} * 1024)) ;; *[mM]) mib=${heap%?} ;; *) mib=$((${heap%?} / 1024)) ;; esac
+  if [[ $TRIJET_NODE_OPTIONS != *-XX:+Use*GC* ]] && [ "$mib" -ge 1024 ] && [ "$(machine_processors)" -ge 4 ]; then
+    options="$options -XX:-UseSerialGC -XX:+UseG1GC -XX:MaxGCPauseMillis=50"
+  fi
+  TRIJET_NODE_OPTIONS="$options $TRIJET_NODE_OPTIONS"
+}

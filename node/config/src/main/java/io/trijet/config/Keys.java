@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -273,7 +274,8 @@ public final class Keys {
             .live();
     public static final Key<LogFormat> LOG_FORMAT = key(
             "log-format", "text", "text or json; also applies to audit-file", text -> choice(LogFormat.class, text));
-    public static final Key<Integer> LOOPS = key("loops", "1", "event loops", Integer::valueOf);
+    public static final Key<OptionalInt> LOOPS =
+            key("loops", "auto", "event loops; auto: by processors, heap and broker names", LoopCount::parse);
     public static final Key<Integer> LANE_LIMIT =
             key("lane-limit", "10000", "requests from other loops queued per broker name", Integer::valueOf);
 

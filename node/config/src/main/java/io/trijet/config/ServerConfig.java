@@ -90,7 +90,7 @@ public record ServerConfig(
                     listening(values, broker, ports),
                     remoting(values),
                     values.get(Keys.DATA),
-                    new Loops(values.get(Keys.LOOPS), values.get(Keys.LANE_LIMIT)),
+                    loops(values),
                     TlsKeys.settings(values),
                     RegistrationKeys.settings(
                             values,
@@ -102,6 +102,13 @@ public record ServerConfig(
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static Loops loops(Configuration values) {
+        var jvm = Runtime.getRuntime();
+        int count = values.get(Keys.LOOPS)
+                .orElseGet(() -> LoopCount.of(shards(values).size(), jvm.availableProcessors(), jvm.maxMemory()));
+        return new Loops(count, values.get(Keys.LANE_LIMIT));
     }
 
     private static SequencedMap<NodeId, Address> members(Configuration values) throws ConfigException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,23 @@ final class NodeOptionsTest {
     void another_collector_is_instead_of_ours() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_OPTIONS", "-Dx=y -XX:+UseG1GC"), "server");
         assertThat(run.lines()).containsSubsequence("-XX:-UseSerialGC", "-Dx=y", "-XX:+UseG1GC", "server");
+    }
+
+    @Test
+    void a_large_machine_gets_a_collector_with_threads_unless_the_operator_names_one() throws Exception {
+        assertThat(collectors(4, "1g", "")).containsExactly("-XX:+UseG1GC");
+        assertThat(collectors(4, "1023m", "")).isEmpty();
+        assertThat(collectors(3, "4g", "")).isEmpty();
+        assertThat(collectors(16, "4g", "-XX:+UseZGC")).containsExactly("-XX:+UseZGC");
+    }
+
+    private List<String> collectors(int processors, String heap, String options) throws Exception {
+        var script = checkout.directory().resolve("package/jvm.sh");
+        Files.writeString(script, Files.readString(script) + "machine_processors() { echo " + processors + "; }\n");
+        var environment = Map.of("TRIJET_NODE_HEAP", heap, "TRIJET_NODE_OPTIONS", options);
+        return checkout.run(environment, "server").lines().stream()
+                .filter(line -> line.matches("-XX:\\+Use.*GC"))
+                .toList();
     }
 
     @Test
