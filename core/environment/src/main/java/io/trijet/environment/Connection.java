@@ -16,8 +16,7 @@ public interface Connection {
     void push(MemorySegment bytes);
 
     /// Sends `head` (read before the call returns) followed by the parts of `body`, which must stay valid until
-    /// `whenDone`
-    /// runs. That runs once, on any thread, also when the connection is or gets closed.
+    /// `whenDone` runs. That runs once, on any thread, also when the connection is or gets closed.
     default void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         long bodyBytes = body.stream().mapToLong(MemorySegment::byteSize).sum();
         var whole = MemorySegment.ofArray(new byte[Math.toIntExact(head.byteSize() + bodyBytes)]);
