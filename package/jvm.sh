@@ -69,11 +69,13 @@ quieten() {
   case $1 in backup | restore | doctor | bundle | cert | config) export TRIJET_LOG_LEVEL=${TRIJET_LOG_LEVEL:-ERROR} ;; esac
 }
 
+names_collector() { [[ " $1 " =~ \ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC\  ]]; }
+
 # Puts all that the environment says about a node's JVM into TRIJET_NODE_OPTIONS, where whoever starts a node reads it.
 choose_node_options() {
   local options=${TRIJET_NODE_OPTIONS:-} heap=${TRIJET_NODE_HEAP:-}
   # A JVM refuses to start with two collectors: another one is instead of ours.
-  case $options in *-XX:+Use*GC*) options="-XX:-UseSerialGC $options" ;; esac
+  ! names_collector "$options" || options="-XX:-UseSerialGC $options"
   if [ -n "$heap" ]; then
     if ! [[ $heap =~ ^[1-9][0-9]*[kKmMgG]$ ]]; then
       say "TRIJET_NODE_HEAP is '$heap': write a number and a unit, such as 512m or 2g."
@@ -167,7 +169,7 @@ size_node() {
     options=-Xmx$heap
   fi
   case $heap in *[gG]) mib=$((${heap%?} * 1024)) ;; *[mM]) mib=${heap%?} ;; *) mib=$((${heap%?} / 1024)) ;; esac
-  if [[ $TRIJET_NODE_OPTIONS != *-XX:+Use*GC* ]] && [ "$mib" -ge 1024 ] && [ "$(machine_processors)" -ge 4 ]; then
+  if ! names_collector "$TRIJET_NODE_OPTIONS" && [ "$mib" -ge 1024 ] && [ "$(machine_processors)" -ge 4 ]; then
     options="$options -XX:-UseSerialGC -XX:+UseG1GC -XX:MaxGCPauseMillis=50"
   fi
   TRIJET_NODE_OPTIONS="$options $TRIJET_NODE_OPTIONS"

@@ -79,6 +79,7 @@ final class NodeOptionsTest {
     @Test
     void a_large_machine_gets_a_collector_with_threads_unless_the_operator_names_one() throws Exception {
         assertThat(collectors(4, "1g", "")).containsExactly("-XX:+UseG1GC");
+        assertThat(collectors(4, "1g", "-XX:+UseNUMA -XX:MaxGCPauseMillis=20")).containsExactly("-XX:+UseG1GC");
         assertThat(collectors(4, "1023m", "")).isEmpty();
         assertThat(collectors(3, "4g", "")).isEmpty();
         assertThat(collectors(16, "4g", "-XX:+UseZGC")).containsExactly("-XX:+UseZGC");
