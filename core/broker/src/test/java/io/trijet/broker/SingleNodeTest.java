@@ -420,8 +420,10 @@ class SingleNodeTest {
         machine.lane(cluster.node(0).config.shards().getFirst()).stallUntil(cluster.world.nanos() + 1_000_000_000);
 
         var numbers = new ArrayList<Integer>();
-        int fitting = RequestProcessor.MAX_HANDED_OVER_BYTES / body.length();
+        // The headers take the place of one.
+        int fitting = RequestProcessor.MAX_HANDED_OVER_BYTES / body.length() - 1;
         for (int i = 0; i <= fitting; i++) numbers.add(client.sendMessage("T", 0, body, MessageProperties.NONE));
+        assertThat(client.sendMessage("T", "small").code()).isZero();
         var codes = numbers.stream().map(number -> client.await(number).code()).toList();
 
         assertThat(codes.subList(0, fitting)).containsOnly(0);

@@ -60,6 +60,11 @@ public final class Fields {
         return -1;
     }
 
+    /// The encoded size of all names and values.
+    public int bytes() {
+        return end - start;
+    }
+
     public int count() {
         int count = 0;
         for (var cursor = cursor(); cursor.next(); ) count++;

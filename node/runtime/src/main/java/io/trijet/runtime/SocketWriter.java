@@ -67,9 +67,20 @@ public final class SocketWriter {
         room(Math.toIntExact(bytes.byteSize())).writeBytes(bytes.asByteBuffer());
     }
 
-    /// Runs `task` on the channel's loop. Any thread.
+    /// Runs `task` on the channel's loop. If it fails, a frame may be incomplete, so the channel is closed. Any thread.
     public void onLoop(Runnable task) {
-        inbox.execute(task);
+        inbox.execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | OutOfMemoryError e) {
+                fail(e);
+            }
+        });
+    }
+
+    private void fail(Throwable why) {
+        LOG.warn("connection failed while writing remote={}", channel.remoteAddress(), why);
+        var _ = channel.close();
     }
 
     /// Sends the parts of `body`, which stay valid until `whenDone` runs, after the collected bytes.
@@ -141,8 +152,7 @@ public final class SocketWriter {
             handOver();
             channel.flush();
         } catch (RuntimeException e) {
-            LOG.warn("connection failed while writing remote={}", channel.remoteAddress(), e);
-            var _ = channel.close();
+            fail(e);
         }
     }
 }

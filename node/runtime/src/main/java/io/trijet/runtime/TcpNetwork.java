@@ -148,8 +148,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
             var message = ChannelReceivers.copyOf(head, body);
             link.handedOverBytes.addAndGet(message.byteSize());
             inbox.execute(() -> {
-                sendHere(link, name, message, MemorySegment.NULL);
-                link.handedOverBytes.addAndGet(-message.byteSize());
+                try {
+                    sendHere(link, name, message, MemorySegment.NULL);
+                } finally {
+                    link.handedOverBytes.addAndGet(-message.byteSize());
+                }
             });
         }
     }

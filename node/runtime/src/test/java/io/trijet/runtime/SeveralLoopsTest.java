@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
-import io.trijet.runtime.metrics.CountingMeter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Network.Receiver;
 import io.trijet.environment.NodeId;
+import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.runtime.metrics.ServerMetric;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;

@@ -74,7 +74,7 @@ public final class NodeReplicas {
             return false;
         }
         config.names().add(shard);
-        replica.start();
+        replica.startBeforeAnyCall();
         publish(Stream.concat(all.stream(), Stream.of(replica)).toList());
         notifyNodes();
         first().shardAdded();

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -52,6 +53,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     private final Replication replication;
     private final ShardReplica replica;
     private final ChecksumRuns checksums;
+    private final AtomicBoolean isStartDue = new AtomicBoolean();
 
     public ReplicaHandle(ShardParts parts) {
         this.parts = parts;
@@ -69,7 +71,21 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void start() {
-        lane.post(replica::start);
+        post(replica::start);
+    }
+
+    /// Starts a replica of which nothing has been asked yet. The next call may come from another thread and reach the
+    /// lane first; it then does the start.
+    void startBeforeAnyCall() {
+        isStartDue.set(true);
+        post(() -> {});
+    }
+
+    private void post(Runnable task) {
+        lane.post(() -> {
+            if (isStartDue.compareAndSet(true, false)) replica.start();
+            task.run();
+        });
     }
 
     @Override
@@ -84,22 +100,22 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     @Override
     public void unsent(ArrivedRequest own, NodeId leader) {
-        lane.post(() -> replica.requests().unsent(own, leader));
+        post(() -> replica.requests().unsent(own, leader));
     }
 
     @Override
     public void givenBack(ArrivedRequest own, NodeId by) {
-        lane.post(() -> replica.requests().givenBack(own, by));
+        post(() -> replica.requests().givenBack(own, by));
     }
 
     @Override
     public void reached(NodeId member) {
-        lane.post(() -> replica.requests().reached(member));
+        post(() -> replica.requests().reached(member));
     }
 
     @Override
     public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
-        lane.post(() -> {
+        post(() -> {
             boolean isDone = replica.guard().run(by.command(), () -> {
                 var found = services.storage().finder().find(request, by);
                 asker.post(() -> whenFound.accept(found));
@@ -109,25 +125,25 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
-        lane.post(() -> replication.promote(acceptDataLoss, outcome));
+        post(() -> replication.promote(acceptDataLoss, outcome));
     }
 
     /// With the outcome comes the store time of the newest message that is known to be safe here; 0 if there is none.
     public void recover(RecoveryRequest request, ObjLongConsumer<RecoveryOutcome> outcome) {
         var appender = services.writing().appender();
-        lane.post(() -> replication.recover(request, found -> outcome.accept(found, appender.newestTimestamp())));
+        post(() -> replication.recover(request, found -> outcome.accept(found, appender.newestTimestamp())));
     }
 
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
-        lane.post(() -> AdminFeatures.leaderTransfer(services).transfer(to, outcome));
+        post(() -> AdminFeatures.leaderTransfer(services).transfer(to, outcome));
     }
 
     public void finishUpgrade(Consumer<UpgradeOutcome> outcome) {
-        lane.post(() -> ClusterFeatures.clusterUpgrade(services).finish(outcome));
+        post(() -> ClusterFeatures.clusterUpgrade(services).finish(outcome));
     }
 
     public void changeNodes(NodeList next, Consumer<Optional<String>> rejection) {
-        lane.post(() -> ClusterFeatures.clusterMembers(services).change(next, rejection));
+        post(() -> ClusterFeatures.clusterMembers(services).change(next, rejection));
     }
 
     public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
@@ -139,7 +155,7 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     /// The cluster has these nodes now: see `Replication.become`.
     public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
-        lane.post(() -> replication.become(numbered, preferred));
+        post(() -> replication.become(numbered, preferred));
     }
 
     /// Of the first shard, on its lane: see `Feature.shardAdded`.
@@ -149,12 +165,12 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     /// See `Replication.found`.
     public void found(SortedMap<Integer, String> founders) {
-        lane.post(() -> replication.found(founders));
+        post(() -> replication.found(founders));
     }
 
     /// Nothing new is taken; what waits is answered if it becomes safe in time, and closed if not.
     public void drain(Runnable whenDrained) {
-        lane.post(() -> replica.drain(whenDrained));
+        post(() -> replica.drain(whenDrained));
     }
 
     public Optional<ShardStatus> picture() {
@@ -163,7 +179,7 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     /// A picture as of now was taken, on the shard's lane.
     public void look(Runnable whenTaken) {
-        lane.post(() -> {
+        post(() -> {
             replica.views().take();
             whenTaken.run();
         });
@@ -172,11 +188,11 @@ public final class ReplicaHandle implements ShardEndpoint {
     /// An operator's request that only reads. Its first step gets the guard for the later ones.
     private void query(String request, QueryCaller<?> caller, Consumer<Executor> firstStep) {
         var guard = replica.guard().stepsOf(request, caller::failed);
-        lane.post(() -> guard.execute(() -> firstStep.accept(guard)));
+        post(() -> guard.execute(() -> firstStep.accept(guard)));
     }
 
     public void checksum(long from, long to, ChecksumCaller caller) {
-        lane.post(() -> checksums.ask(from, to, caller));
+        post(() -> checksums.ask(from, to, caller));
     }
 
     public void unserved(long from, QueryCaller<UnservedMessages> whenRead) {
@@ -217,6 +233,6 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void close() {
-        lane.post(parts::close);
+        post(parts::close);
     }
 }

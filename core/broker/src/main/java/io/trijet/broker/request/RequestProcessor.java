@@ -40,6 +40,9 @@ public final class RequestProcessor {
     /// The most bytes of requests that wait to change from other event loops to this shard's.
     public static final int MAX_HANDED_OVER_BYTES = 32 << 20;
 
+    /// Smaller requests are limited only by their number, so that large sends do not crowd out commits.
+    private static final int SMALL_REQUEST_BYTES = 1 << 10;
+
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
     public record Elsewhere(Forwarder forwarder, FailureDetector detector, PendingRequestLimit parked) {}
@@ -93,19 +96,19 @@ public final class RequestProcessor {
             serve(request);
             return;
         }
-        if (handOver(request)) return;
+        var own = request.own();
+        if (handOver(own.fields().bytes() + own.body().byteSize(), () -> serve(own))) return;
         meter.add(BrokerMetric.REQUESTS_BUSY, 1);
         request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] the broker is busy; try again");
     }
 
-    /// False if too many requests or bytes wait for the lane.
-    private boolean handOver(ArrivedRequest request) {
-        long bytes = request.body().byteSize();
+    /// False if too many tasks or bytes wait for the lane.
+    private boolean handOver(long bytes, Runnable task) {
+        if (bytes <= SMALL_REQUEST_BYTES) return context.lane().offer(task);
         if (!handedOver.take(bytes)) return false;
-        var own = request.own();
         boolean isTaken = context.lane().offer(() -> {
             handedOver.give(bytes);
-            serve(own);
+            task.run();
         });
         if (!isTaken) handedOver.give(bytes);
         return isTaken;
@@ -118,7 +121,8 @@ public final class RequestProcessor {
             return;
         }
         var own = answer.withBody(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)));
-        if (!context.lane().offer(() -> respond(own, client))) meter.add(BrokerMetric.REQUESTS_BUSY, 1);
+        long bytes = own.fields().bytes() + own.body().byteSize();
+        if (!handOver(bytes, () -> respond(own, client))) meter.add(BrokerMetric.REQUESTS_BUSY, 1);
     }
 
     private void respond(Frame answer, Connection client) {
