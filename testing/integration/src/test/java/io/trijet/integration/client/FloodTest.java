@@ -8,7 +8,9 @@ import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
+import java.util.List;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,7 @@ final class FloodTest {
         try (var cluster = TestCluster.raft()
                         .brokerNames(1)
                         .with("max-connections", "" + ALLOWED)
+                        .with("loops", "2")
                         .patient()
                         .start();
                 var clients = new Clients(cluster.namesrv())) {
@@ -35,14 +38,11 @@ final class FloodTest {
             var producer = clients.producer();
             producer.send(new Message(topic, "before".getBytes(UTF_8)));
             var before = cluster.leader(group);
-            int rejected = 0;
-            for (int i = 0; i < OPENED; i++) {
-                var socket = new Socket(before.node().host(), before.node().broker());
-                sockets.add(socket);
-                if (i >= ALLOWED && isClosed(socket)) rejected++;
-            }
+            for (int i = 0; i < OPENED; i++)
+                sockets.add(new Socket(before.node().host(), before.node().broker()));
 
-            assertThat(rejected).isGreaterThanOrEqualTo(OPENED - ALLOWED);
+            // Several event loops do not admit connections in the order of their arrival.
+            TestCluster.await("rejected connections").until(() -> closed(sockets) >= OPENED - ALLOWED);
             for (int i = 0; i < 100; i++)
                 assertThat(producer.send(new Message(topic, "during".getBytes(UTF_8)))
                                 .getSendStatus())
@@ -53,11 +53,18 @@ final class FloodTest {
         }
     }
 
-    /// Waits for the other end to close it.
+    private static int closed(List<Socket> sockets) throws IOException {
+        int count = 0;
+        for (var socket : sockets) if (isClosed(socket)) count++;
+        return count;
+    }
+
     private static boolean isClosed(Socket socket) throws IOException {
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(1);
         try {
             return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException open) {
+            return false;
         } catch (SocketException reset) {
             return true;
         }
