@@ -46,7 +46,7 @@ public enum ReplicationMetric implements Metric {
     CHAIN_MISMATCHES(Unit.COUNT, "Conflicting records at the same term and position; the node stops."),
     STALLED_REPLICAS(Unit.COUNT, "Times a stalled replica fell out of sync."),
     DISK_STUCK(Unit.COUNT, "Times a local fsync stalled."),
-    LANE_LAG(Kind.GAUGE, Unit.NANOS, "Delay of the event loop's last timer."),
+    LANE_LAG(Kind.GAUGE, Unit.NANOS, "Delay of the last timer of the slowest event loop."),
     DAMAGED_APPENDS(Unit.COUNT, "Appends with corrupt records from the leader's log."),
     RANGES_FETCHED(Unit.COUNT, "Corrupt ranges fetched from peers."),
     RANGES_REFUSED(Unit.COUNT, "Repair responses that did not fit the corrupt range."),

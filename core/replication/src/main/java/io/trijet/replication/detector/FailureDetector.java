@@ -45,6 +45,7 @@ public final class FailureDetector {
     private final DetectorConfig config;
     private final Environment environment;
     private final Lane lane;
+    private final LaneLags laneLags;
     private final int fingerprint;
     private final long boot;
     private final SequencedMap<NodeId, Watched> watched = new LinkedHashMap<>();
@@ -65,6 +66,7 @@ public final class FailureDetector {
         this.membership = membership;
         this.config = config;
         this.environment = environment;
+        laneLags = new LaneLags(environment.meter());
         this.lane = environment.lanes().apply(CHANNEL);
         this.fingerprint = ClusterFingerprint.of(membership.clusterId(), CHANNEL);
         this.boot = environment.randomness().nextLong();
@@ -148,6 +150,10 @@ public final class FailureDetector {
         return lagNanos;
     }
 
+    public LaneLags laneLags() {
+        return laneLags;
+    }
+
     /// Reports what prevents `source` (a shard, a lane) from keeping up, such as a stalled disk or a lagging lane;
     /// empty once it has recovered. The other members are notified and suspect this node. Any thread.
     public void report(String source, Optional<String> trouble) {
@@ -199,7 +205,7 @@ public final class FailureDetector {
         long now = environment.clock().nanos();
         long late = now - dueNanos;
         lagNanos = late;
-        environment.meter().set(ReplicationMetric.LANE_LAG, late);
+        laneLags.report("detector", late);
         if (intent == NodeHeartbeat.Intent.LEAVES) return;
         for (var member : watched.values()) member.asleepNanos += late;
         heartbeatIfDue(now);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.mode;
 
-import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.detector.HeartbeatSchedule;
 import io.trijet.replication.member.MemberParts;
@@ -15,6 +14,7 @@ final class LaneHeartbeat {
     private final FailureDetector detector;
     private final BooleanSupplier isEnded;
     private final LongConsumer onBeat;
+    private final String source;
     private boolean wasLate;
     private boolean isLagging;
 
@@ -24,6 +24,7 @@ final class LaneHeartbeat {
         this.detector = detector;
         this.isEnded = isEnded;
         this.onBeat = onBeat;
+        source = parts.shard() + " lane";
     }
 
     void start() {
@@ -35,11 +36,15 @@ final class LaneHeartbeat {
     }
 
     private void beat(long dueNanos) {
-        if (isEnded.getAsBoolean()) return;
         long now = parts.clock().nanos();
-        watchLane(now - dueNanos);
-        onBeat.accept(now);
-        if (isEnded.getAsBoolean()) return;
+        if (!isEnded.getAsBoolean()) {
+            watchLane(now - dueNanos);
+            onBeat.accept(now);
+        }
+        if (isEnded.getAsBoolean()) {
+            detector.laneLags().report(source, 0);
+            return;
+        }
         long next = HeartbeatSchedule.after(now, parts.config().pace().heartbeat());
         parts.lane().at(next, () -> beat(next));
     }
@@ -47,10 +52,10 @@ final class LaneHeartbeat {
     /// A lane that was late once stood still, as a rule with its whole process, and runs again. One that lags
     /// is late again and again.
     private void watchLane(long lateNanos) {
-        parts.meter().set(ReplicationMetric.LANE_LAG, lateNanos);
+        detector.laneLags().report(source, lateNanos);
         boolean isLate = lateNanos >= parts.config().pace().stall().toNanos();
         isLagging = isLate && wasLate;
         wasLate = isLate;
-        detector.report(parts.shard() + " lane", isLagging ? Optional.of("its lane is lagging") : Optional.empty());
+        detector.report(source, isLagging ? Optional.of("its lane is lagging") : Optional.empty());
     }
 }

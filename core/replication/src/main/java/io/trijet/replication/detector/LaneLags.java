@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.detector;
+
+import io.trijet.environment.Meter;
+import io.trijet.replication.ReplicationMetric;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Publishes the largest lag among a node's lanes, so that idle event loops do not hide an overloaded one.
+/// Thread-safe.
+public final class LaneLags {
+    private final Meter meter;
+    private final Map<String, Long> lags = new ConcurrentHashMap<>();
+
+    LaneLags(Meter meter) {
+        this.meter = meter;
+    }
+
+    /// Records how late the last timer of `source` ran. The value counts until `source` reports the next one.
+    public void report(String source, long lateNanos) {
+        lags.put(source, lateNanos);
+        long largest = 0;
+        for (long lag : lags.values()) largest = Math.max(largest, lag);
+        meter.set(ReplicationMetric.LANE_LAG, largest);
+    }
+}
