@@ -135,13 +135,13 @@ public final class RegistrationExchange implements Feature {
     /// Whether all that can be known is known.
     private void judge() {
         boolean isYoung = context.clock().nanos() - startedNanos < PATIENCE_NANOS;
-        boolean complete = true;
-        for (var entry : peers.entrySet()) {
+        boolean complete = peers.entrySet().stream().noneMatch(entry -> {
             var state = detector.health(entry.getKey()).state();
             boolean isMissed = state == MemberHealth.State.ALIVE || (isYoung && state != MemberHealth.State.DOWN);
-            if (isMissed && !entry.getValue().isWhole) complete = false;
-        }
-        memberships.complete(complete);
+            return isMissed && !entry.getValue().isWhole;
+        });
+        // The members that this pass has learned of are published at its end, and other lanes must see them first.
+        context.lane().defer(() -> memberships.complete(complete));
     }
 
     // ---- sending

@@ -20,7 +20,7 @@ public record ClusterState(
     /// Whether this node has the cluster's settings of now. A node that begins, or was cut off, may have missed one,
     /// such as that messages are kept for longer.
     boolean knowsSettings() {
-        boolean haveNone = level.current() < FeatureLevel.SETTINGS;
-        return catalog.isKnown() && (haveNone || catalog.isSurelyCurrent());
+        // In this order: another lane raises the level before it publishes the catalog.
+        return catalog.isKnown() && (level.current() < FeatureLevel.SETTINGS || catalog.isSurelyCurrent());
     }
 }

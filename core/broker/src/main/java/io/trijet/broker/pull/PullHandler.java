@@ -161,9 +161,11 @@ public final class PullHandler implements Feature {
     }
 
     private void pull(Request.Pull pull, Exchange exchange) {
-        boolean isUnknown = memberships.subscriptions(pull.group()).get(pull.topic()) == null;
+        // In this order: another lane may complete the registrations in between.
+        boolean mayBeElsewhere =
+                peers.areMissing() && !memberships.subscriptions(pull.group()).containsKey(pull.topic());
         // An offset that had to wait may be older than one committed meanwhile; the next pull commits it again.
-        if (isUnknown && peers.areMissing()) peers.whenKnown(exchange, () -> judge(pull.withoutProgress(), exchange));
+        if (mayBeElsewhere) peers.whenKnown(exchange, () -> judge(pull.withoutProgress(), exchange));
         else judge(pull, exchange);
     }
 

@@ -24,7 +24,13 @@ public final class SummedGauges {
         var known = parts.computeIfAbsent(
                 metric, _ -> new Parts(new AtomicLongArray(NodeConfig.MAX_SHARDS), new AtomicLong()));
         long before = known.ofShard.getAndSet(shardNumber, value);
-        meter.set(metric, known.sum.addAndGet(value - before));
+        known.sum.addAndGet(value - before);
+        // Another lane may publish a newer sum between the read and the write.
+        long published;
+        do {
+            published = known.sum.get();
+            meter.set(metric, published);
+        } while (published != known.sum.get());
     }
 
     /// For the parts of one shard that know of no others: each gauge that they set is summed.

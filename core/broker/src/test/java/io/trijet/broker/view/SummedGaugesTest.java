@@ -3,9 +3,12 @@ package io.trijet.broker.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Meter;
+import io.trijet.environment.Metric;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.storage.StorageMetric;
 import io.trijet.world.RecordingMeter;
+import java.util.ArrayDeque;
 import org.junit.jupiter.api.Test;
 
 class SummedGaugesTest {
@@ -19,6 +22,30 @@ class SummedGaugesTest {
         gauges.set(BrokerMetric.PULLS_WAITING, 0, 1);
 
         assertThat(meter.gauge(BrokerMetric.PULLS_WAITING)).isEqualTo(8);
+    }
+
+    @Test
+    void a_lane_that_is_overtaken_leaves_the_newer_sum() {
+        var shown = new RecordingMeter();
+        var inBetween = new ArrayDeque<Runnable>();
+        var gauges = new SummedGauges(new Meter() {
+            @Override
+            public void add(Metric metric, long amount) {}
+
+            @Override
+            public void set(Metric metric, long value) {
+                if (!inBetween.isEmpty()) inBetween.remove().run();
+                shown.set(metric, value);
+            }
+
+            @Override
+            public void observe(Metric metric, long value) {}
+        });
+        inBetween.add(() -> gauges.set(StorageMetric.DAMAGED_RANGES, 1, 3));
+
+        gauges.set(StorageMetric.DAMAGED_RANGES, 0, 0);
+
+        assertThat(shown.gauge(StorageMetric.DAMAGED_RANGES)).isEqualTo(3);
     }
 
     @Test

@@ -112,9 +112,9 @@ public final class Renewals {
 
     /// While this node may lack the registrations of another one, unknown is not absent.
     private boolean isMember(Holder holder) {
+        if (!memberships.isComplete()) return true;
         var members = memberships.of(holder.group());
-        return !memberships.isComplete()
-                || (members != null && members.ids().contains(holder.caller().clientId()));
+        return members != null && members.ids().contains(holder.caller().clientId());
     }
 
     private void renew(Holder holder, UnackedMessage message) {

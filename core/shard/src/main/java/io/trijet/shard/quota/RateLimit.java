@@ -15,8 +15,11 @@ final class RateLimit {
     private record State(long perSecond, long paidNanos, long seenNanos) {
         /// As of now: after a pause nothing is left to pay, and at another rate the same amount takes another time.
         State at(long newPerSecond, long nowNanos) {
+            long backNanos = seenNanos - nowNanos;
+            // Another thread read the clock later and came first: the time in between is credited already.
+            if (backNanos > 0 && backNanos < SECOND) return at(newPerSecond, seenNanos);
             // A clock that went back takes the debt with it.
-            long asOfNanos = nowNanos - seenNanos < 0 ? seenNanos : nowNanos;
+            long asOfNanos = backNanos > 0 ? seenNanos : nowNanos;
             long owedNanos = Math.max(0, paidNanos - asOfNanos);
             if (newPerSecond != perSecond) owedNanos = (long) ((double) owedNanos * perSecond / newPerSecond);
             return new State(newPerSecond, nowNanos + owedNanos, nowNanos);

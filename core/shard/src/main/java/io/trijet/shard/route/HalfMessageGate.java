@@ -24,13 +24,14 @@ final class HalfMessageGate {
         boolean isHalf = request.content() instanceof Request.Send send
                 && (send.sysFlag() & MessageSysFlag.TRANSACTION_MASK) == MessageSysFlag.TRANSACTION_PREPARED;
         if (!isHalf) return true;
+        // Written before the second check: either `close` sees this time, or the check sees that it has closed.
+        if (!isClosed) lastAdmittedNanos = OptionalLong.of(request.arrivedNanos());
         if (isClosed) {
             request.reject(
                     ResponseCode.SERVICE_NOT_AVAILABLE,
                     "the node is shutting down and accepts no new transactions; send the message to another broker");
             return false;
         }
-        lastAdmittedNanos = OptionalLong.of(request.arrivedNanos());
         return true;
     }
 

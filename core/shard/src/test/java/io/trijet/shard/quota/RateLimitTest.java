@@ -65,6 +65,14 @@ class RateLimitTest {
     }
 
     @Test
+    void a_thread_that_was_overtaken_does_not_credit_the_same_time_again() {
+        limit.take(2000, 1000, now + 100 * MILLI);
+        limit.take(1000, 1000, now);
+
+        assertThat(limit.waitNanos(1000, now + 100 * MILLI)).isEqualTo(2 * SECOND);
+    }
+
+    @Test
     void a_clock_that_goes_back_neither_forgives_nor_adds() {
         limit.take(3000, 1000, now);
         now -= 3600 * SECOND;
