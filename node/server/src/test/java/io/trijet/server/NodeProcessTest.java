@@ -53,7 +53,8 @@ class NodeProcessTest {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var line = new ArrayList<>(List.of(java, "-ea", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
         line.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path")));
-        line.addAll(List.of(Main.class.getName(), command));
+        line.addAll(
+                List.of("-Xlog:class+load:file=" + directory.resolve("classes.log"), Main.class.getName(), command));
         line.addAll(List.of(more));
         line.addAll(settings);
         var process = new ProcessBuilder(line)
@@ -95,6 +96,19 @@ class NodeProcessTest {
         assertThat(exitOf(node)).as(said("server")).isZero();
         assertThat(said("server"))
                 .contains("node started node=n0 cluster=trijet mode=single flush=sync", "drained=true");
+    }
+
+    @Test
+    void the_first_grpc_call_does_not_have_to_load_its_classes_on_the_event_loop() throws Exception {
+        settings.add("-Dgrpc-listen=127.0.0.1:" + FreePort.next());
+
+        ready();
+
+        assertThat(said("classes"))
+                .contains(
+                        "io.trijet.grpc.wire.SendMessageRequest$Builder ",
+                        "io.trijet.grpc.wire.SystemProperties$Builder ",
+                        "io.netty.handler.codec.http2.HpackDecoder ");
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
 import io.trijet.session.call.CallService;
+import io.trijet.session.call.GrpcClientConnection;
+import io.trijet.session.call.MessageClasses;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,8 +36,9 @@ public final class GrpcPort {
         for (var loop : loops.group()) connections.put(loop, new GrpcConnections(service, limits, clock, meter));
     }
 
-    /// Returns the bound address.
+    /// Returns the bound address. Not on an event loop.
     public Address listen(Listener listener, Address address) throws IOException {
+        loadClasses(address);
         var bound = listener.listenWith(address, this::accept);
         connections.forEach((loop, ofLoop) -> {
             var _ = loop.scheduleWithFixedDelay(ofLoop::look, 1, 1, TimeUnit.SECONDS);
@@ -46,6 +49,12 @@ public final class GrpcPort {
                 .next()
                 .schedule(this::prepareTls, PREPARE_AFTER_SECONDS, TimeUnit.SECONDS);
         return bound;
+    }
+
+    /// The first client often comes because another node is stopping, when this one can least afford a stalled loop.
+    private void loadClasses(Address any) {
+        MessageClasses.initialise();
+        var _ = GrpcConnection.of(connections.values().iterator().next(), new GrpcClientConnection(any, false));
     }
 
     private void prepareTls() {
