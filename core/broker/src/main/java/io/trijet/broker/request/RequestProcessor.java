@@ -210,7 +210,8 @@ public final class RequestProcessor {
 
     /// Only the leader may respond, and this node is not the leader, or not yet: forwards the request, or parks it.
     /// In modes without elections, the handlers respond that an operator must promote a node.
-    private void serveElsewhere(ArrivedRequest request) {
+    private void serveElsewhere(ArrivedRequest arrived) {
+        var request = arrived.pollingFrom(clock.nanos());
         var leader = leadership.leader();
         boolean isLost = context.config().electsLeaders() && leader.isPresent() && isDown(leader.get());
         boolean isRemote = leader.isPresent()

@@ -9,6 +9,7 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.FrameWriter;
 import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.Limits;
+import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.ReplyFormat;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestEncoder;
@@ -89,6 +90,19 @@ public record ArrivedRequest(
     /// How long it may wait for messages. A forwarded one is answered before the other member gives it up.
     public long maxHoldNanos(long limitNanos) {
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;
+    }
+
+    /// A remoting client's long poll starts its request budget anew, because the time that it has waited for messages
+    /// was no delay. Any other request is returned as it is.
+    public ArrivedRequest pollingFrom(long nowNanos) {
+        boolean isLongPoll = switch (content) {
+            case Request.Pop pop -> pop.pollMillis() > 0;
+            case Request.Notification wait -> wait.pollMillis() > 0;
+            case Request.Pull pull -> PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
+            default -> false;
+        };
+        if (!isLongPoll || submission != null) return this;
+        return new ArrivedRequest(command, content, fields, body, format, connection, nowNanos, null);
     }
 
     /// The same with bytes of its own, to keep it.
