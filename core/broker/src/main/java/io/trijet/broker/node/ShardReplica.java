@@ -51,6 +51,7 @@ final class ShardReplica implements Replication.Listener {
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
     private Lane.@Nullable Timer clockLook;
     private boolean started;
+    private boolean isReplaying;
     private boolean draining;
     // The log is here, or on its way, and what it means has yet to come.
     private boolean awaitsState;
@@ -109,6 +110,8 @@ final class ShardReplica implements Replication.Listener {
         if (!awaitsState) parts.orStop(derived::checkStart);
         parts.orStop(parts.indexer()::mustCatchUp);
         started = true;
+        boolean isBehind = parts.indexer().position() < services.replication().safeEnd();
+        if (isBehind && !awaitsState && !parts.indexer().hasCaughtUp()) replaying(true);
         parts.indexer().whenWalked(this::indexed);
         showCatalog();
         services.storage().housekeeping().start();
@@ -157,8 +160,16 @@ final class ShardReplica implements Replication.Listener {
         indexed();
     }
 
+    /// A restarted replica is in sync before it can serve. As a leader it would stall the clients meanwhile.
+    private void replaying(boolean now) {
+        isReplaying = now;
+        var why = Optional.of("it is still replaying its log").filter(_ -> now);
+        services.node().detector().yieldWhile(context.name() + " replay", why);
+    }
+
     /// More of what is safe is in the indexes and in the state.
     private void indexed() {
+        if (isReplaying && parts.indexer().hasCaughtUp()) replaying(false);
         showCatalog();
         requests.progressed();
     }
