@@ -9,6 +9,7 @@ import io.trijet.broker.ConsumerWorld;
 import io.trijet.replication.ReplicationMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,13 +39,14 @@ final class ReplayAtStartTest {
         var started = new AtomicReference<BrokerNode>();
         node.lane().post(() -> {
             try {
-                started.set(new BrokerNode(node.config, environment));
-                started.get().start();
+                var broker = new BrokerNode(node.config, environment);
+                broker.start();
+                started.set(broker);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
         world.world.runUntil(() -> started.get() != null, SECOND);
-        return started.get();
+        return Objects.requireNonNull(started.get());
     }
 }
