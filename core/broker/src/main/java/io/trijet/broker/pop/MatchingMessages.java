@@ -23,11 +23,11 @@ record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReade
 
     @Override
     public void accept(long queueOffset, MemorySegment message) {
-        if (matches(message)) step.batch().add(PoppedMessage.copyOf(queue, queueOffset, 1, message));
+        if (matches(step, message)) step.batch().add(PoppedMessage.copyOf(queue, queueOffset, 1, message));
     }
 
     /// Tags are compared whole: the index has only their hashes, and not every client looks again.
-    private boolean matches(MemorySegment message) {
+    static boolean matches(PopSource.Step step, MemorySegment message) {
         var wanted = step.pop().request().wanted();
         var filter = step.pop().filter();
         if (filter.isEmpty() && wanted.expression().equals(Subscription.ALL)) return true;

@@ -136,12 +136,15 @@ final class PopSource {
             redeliveries.take(step, queue);
             return intake;
         }
-        boolean isFree = !request.ordered()
-                || machine.state().deliveries(request.group(), queue).isEmpty();
+        boolean isFree = !request.ordered() || holdsNothing(request, queue);
         boolean isRewound = !isFree && redeliveries.rewind(step, queue);
         redeliveries.take(step, queue);
-        isFree |= isRewound && step.batch.count() > 0;
+        isFree |= isRewound && (step.batch.count() > 0 || holdsNothing(request, queue));
         return isFree && mayTakeNew && !step.batch.isFull() ? takeNew(step, queue) : Visit.IDLE;
+    }
+
+    private boolean holdsNothing(Request.Pop pop, QueueKey queue) {
+        return machine.state().deliveries(pop.group(), queue).isEmpty();
     }
 
     private Visit takeNew(Step step, QueueKey queue) {

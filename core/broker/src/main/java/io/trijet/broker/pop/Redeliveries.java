@@ -17,8 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// Adds the messages of one queue whose invisible time has expired to a pop's batch. The pop's filter does not apply,
-/// because the group has already accepted them. Owned by the shard's lane.
+/// Adds the messages of one queue whose invisible time has expired to a pop's batch. Those that its filter no longer
+/// matches are skipped, as new ones are. Messages from the retry topic are not filtered, because they may have been
+/// redriven on purpose. Owned by the shard's lane.
 final class Redeliveries {
     /// Deliveries of one queue that one step looks at.
     private static final int MAX_DELIVERIES = 64;
@@ -97,8 +98,10 @@ final class Redeliveries {
         var stored = RetryQueues.stored(group, queue);
         long from = firstKept(group, queue, delivery, parts.queues().minOffset(stored));
         int attempt = Math.max(1, delivery.attempt() + (isOver ? 1 : 0));
-        var visitor = new Pending(step.batch(), queue, delivery, attempt);
-        return reader.read(stored, from, delivery.end(), step.budget(), visitor) >= delivery.end();
+        var visitor = new Pending(step, queue, delivery, attempt, new ArrayList<>());
+        long end = reader.read(stored, from, delivery.end(), step.budget(), visitor);
+        forget(visitor.skipped, BrokerMetric.POP_SKIPPED);
+        return end >= delivery.end();
     }
 
     /// Ends the delivery of the messages that retention has deleted, and returns the offset of the first other one.
@@ -107,13 +110,18 @@ final class Redeliveries {
         long at = delivery.firstOffset();
         for (; at < delivery.end() && (at < minOffset || !delivery.contains(at)); at++)
             if (delivery.contains(at)) gone.add(new GroupOffset(group, queue, at));
-        if (!gone.isEmpty() && parts.machine().propose(new StateChange.Acknowledged(gone), AppendListener.NOBODY))
-            context.meter().add(BrokerMetric.POPPED_GONE, gone.size());
+        forget(gone, BrokerMetric.POPPED_GONE);
         return at;
     }
 
-    /// Adds the pending messages of one delivery to a batch.
-    private record Pending(PopBatch batch, QueueKey queue, Delivery delivery, int attempt)
+    private void forget(List<GroupOffset> messages, BrokerMetric why) {
+        if (!messages.isEmpty()
+                && parts.machine().propose(new StateChange.Acknowledged(messages), AppendListener.NOBODY))
+            context.meter().add(why, messages.size());
+    }
+
+    /// Adds the pending messages of one delivery to the step's batch, or to `skipped`.
+    private record Pending(Step step, QueueKey queue, Delivery delivery, int attempt, List<GroupOffset> skipped)
             implements PopReader.Visitor {
         @Override
         public boolean wants(long queueOffset, QueueEntry entry) {
@@ -122,12 +130,14 @@ final class Redeliveries {
 
         @Override
         public boolean hasRoom(QueueEntry entry) {
-            return batch.hasRoom(entry.size());
+            return step.batch().hasRoom(entry.size());
         }
 
         @Override
         public void accept(long queueOffset, MemorySegment message) {
-            batch.add(PoppedMessage.copyOf(queue, queueOffset, attempt, message));
+            if (RetryQueues.isAlias(queue) || MatchingMessages.matches(step, message))
+                step.batch().add(PoppedMessage.copyOf(queue, queueOffset, attempt, message));
+            else skipped.add(new GroupOffset(step.pop().request().group(), queue, queueOffset));
         }
     }
 }
