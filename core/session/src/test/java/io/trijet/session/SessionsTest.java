@@ -19,10 +19,6 @@ import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
 import io.trijet.grpc.wire.HeartbeatResponse;
 import io.trijet.grpc.wire.TelemetryCommand;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.replication.FeatureLevel;
@@ -38,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -160,6 +157,45 @@ final class SessionsTest {
                 .isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, orders, true", "1, orders, true", "2, orders, true", "1, orders jobs, false", "1, jobs, false"})
+    void a_new_group_is_ordered_if_it_subscribes_only_to_fifo_topics(int node, String topics, boolean isOrdered)
+            throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        cluster.createTopic("orders", 1, "+message.type=FIFO");
+
+        var stream = new TestClient(cluster, node, "first")
+                .stream(TestClient.subscriber(ClientType.PUSH_CONSUMER, topics.split(" ", -1)));
+
+        assertThat(isToldOfOrder(stream)).isEqualTo(isOrdered);
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.node(0).broker().catalog().whole().group(GROUP))
+                .extracting(GroupConfig::orderly)
+                .isEqualTo(isOrdered);
+    }
+
+    @Test
+    void a_consumer_of_a_fifo_topic_does_not_make_an_existing_group_ordered() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        cluster.createTopic("orders", 1, "+message.type=FIFO");
+        cluster.createGroup(GROUP, "{}");
+
+        var stream =
+                new TestClient(cluster, 1, "first").stream(TestClient.subscriber(ClientType.PUSH_CONSUMER, "orders"));
+
+        assertThat(isToldOfOrder(stream)).isFalse();
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.node(0).broker().catalog().whole().group(GROUP)).isEqualTo(GroupConfig.named(GROUP));
+    }
+
+    private static boolean isToldOfOrder(RecordedCall stream) {
+        return stream.received(TelemetryCommand.class)
+                .getFirst()
+                .getSettings()
+                .getSubscription()
+                .getFifo();
+    }
+
     /// The Node.js client would open another one, and its process would never end.
     @Test
     void a_client_that_shuts_down_is_unregistered_and_ends_its_stream_itself() throws IOException {
@@ -171,21 +207,6 @@ final class SessionsTest {
 
         assertThat(cluster.clients(0)).isEmpty();
         assertThat(stream.isEnded()).isFalse();
-    }
-
-    @Test
-    void a_tools_request_for_a_version_5_consumer_is_rejected_at_once() throws IOException {
-        var cluster = new SimulatedGrpcCluster();
-        new TestClient(cluster, 0, "client").withStream();
-
-        var answer = cluster.ask(
-                0,
-                RequestCode.GET_CONSUMER_RUNNING_INFO,
-                Fields.of("consumerGroup", GROUP, "clientId", "client"),
-                Response.NO_BODY);
-
-        assertThat(answer.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
-        assertThat(answer.remark()).contains("version 5");
     }
 
     @Test

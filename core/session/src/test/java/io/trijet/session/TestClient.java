@@ -98,6 +98,13 @@ final class TestClient {
                 .setSubscription(Subscription.newBuilder().setGroup(named(GROUP)));
     }
 
+    static Settings.Builder subscriber(ClientType type, String... topics) {
+        var settings = consumer(type);
+        for (var topic : topics)
+            settings.getSubscriptionBuilder().addSubscriptionsBuilder().setTopic(named(topic));
+        return settings;
+    }
+
     TestClient withStream() {
         assertThat(stream(consumer(ClientType.PUSH_CONSUMER)).isEnded()).isFalse();
         return this;

@@ -27,6 +27,7 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -79,13 +80,18 @@ public final class GroupAdministration implements Feature {
         handlers.on(CatalogRequest.DeleteGroup.class, this::delete);
     }
 
-    private void createMissing(List<GroupConfig> wanted, Exchange exchange) {
-        var names = wanted.stream().map(GroupConfig::name).distinct().toList();
-        var fault = names.stream()
+    /// For a consumer on another node, which decides nothing but whether its groups are ordered.
+    private void createMissing(List<GroupConfig> asked, Exchange exchange) {
+        var byName = new LinkedHashMap<String, GroupConfig>();
+        for (var group : asked)
+            byName.put(
+                    group.name(),
+                    NewGroupRule.settings(group.name(), group.orderly() && !groups.isKnown(group.name())));
+        var fault = byName.keySet().stream()
                 .flatMap(name -> NameRules.groupFault(name, config.settings().protocol()).stream())
                 .findFirst();
         if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-        else groups.createMissing(names, () -> exchange.answer(Response.ok()));
+        else groups.createMissing(List.copyOf(byName.values()), () -> exchange.answer(Response.ok()));
     }
 
     private Catalog catalog() {

@@ -10,7 +10,6 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.route.RequestRouter;
-import java.util.Collection;
 import java.util.List;
 
 /// Creates the groups of a consumer on whichever node it registers: a version 5 client, or one behind a load balancer,
@@ -24,20 +23,16 @@ public record GroupCreator(
     /// `whenDone` runs on the lane, whatever the outcome: the next heartbeat tries again. Without a leader it runs at
     /// once, because registering needs none. A leader of an earlier version would reset the settings of a group
     /// that exists, so it is not asked.
-    void createMissing(Collection<String> names, Runnable whenDone) {
+    void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
         boolean isElsewhere = !leadership.isHere() && leadership.leader().isPresent();
-        var missing = isElsewhere && level.current() >= FeatureLevel.SESSIONS
-                ? groups.missing(names)
-                : List.<GroupConfig>of();
-        if (missing.isEmpty()) {
-            groups.createMissing(names, whenDone);
+        if (!isElsewhere
+                || level.current() < FeatureLevel.SESSIONS
+                || groups.missing(wanted).isEmpty()) {
+            groups.createMissing(wanted, whenDone);
             return;
         }
         var body = JsonObject.builder()
-                .put(
-                        "groupConfigList",
-                        missing,
-                        group -> GroupConfig.named(group.name()).toJson())
+                .put("groupConfigList", wanted, GroupConfig::toJson)
                 .build();
         var request = RequestRouter.requestFrame(
                 RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST,

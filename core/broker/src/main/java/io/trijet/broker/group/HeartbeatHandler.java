@@ -131,7 +131,11 @@ public final class HeartbeatHandler implements Feature {
                 if (isNew) watch(exchange.connection());
                 report(groupsChanged);
                 boolean asksAgain = heartbeat.fingerprint() == 0 || !complete;
-                creator.createMissing(client.memberships().keySet(), () -> exchange.answer(heartbeatAnswer(asksAgain)));
+                boolean isVersion5 = exchange.connection() instanceof SessionConnection;
+                var wanted = client.memberships().values().stream()
+                        .map(each -> groups.wanted(each, isVersion5))
+                        .toList();
+                creator.createMissing(wanted, () -> exchange.answer(heartbeatAnswer(asksAgain)));
             }
         }
     }

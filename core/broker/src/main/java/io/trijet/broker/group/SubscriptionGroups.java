@@ -2,7 +2,9 @@
 package io.trijet.broker.group;
 
 import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.append.AppendListener;
@@ -14,7 +16,6 @@ import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -89,26 +90,39 @@ public final class SubscriptionGroups {
                 : elsewhere.firstEntry().getValue();
     }
 
+    /// The settings that a consumer's group gets on the broker names that do not have it.
+    GroupConfig wanted(ConsumerRegistration consumer, boolean isVersion5) {
+        if (!isVersion5 || isKnown(consumer.group())) return GroupConfig.named(consumer.group());
+        var subscribed =
+                consumer.subscriptions().stream().map(Subscription::topic).toList();
+        return NewGroupRule.settings(catalog.get(), consumer.group(), subscribed);
+    }
+
     /// Makes groups that a broker name does not have, up to the limit, with their retry topics. `whenDone` runs
     /// when all that could be done is, whatever the outcome: the next heartbeat tries again.
-    void createMissing(Collection<String> names, Runnable whenDone) {
-        var missing = missing(names);
+    void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
+        var missing = missing(wanted);
         if (missing.isEmpty()) {
             whenDone.run();
             return;
         }
         putRetryTopics(missing);
         boolean proposed = machine.propose(new StateChange.GroupsPut(missing), _ -> whenDone.run());
-        if (proposed) LOG.info("node={} consumer groups created: {}", config.self(), names);
+        if (proposed)
+            LOG.info(
+                    "node={} consumer groups created: {}",
+                    config.self(),
+                    wanted.stream().map(GroupConfig::name).toList());
         else whenDone.run();
     }
 
     /// Those of these groups that `createMissing` would make.
-    List<GroupConfig> missing(Collection<String> names) {
+    List<GroupConfig> missing(List<GroupConfig> wanted) {
         var missing = new ArrayList<GroupConfig>();
-        for (var name : names) {
+        for (var group : wanted) {
+            var name = group.name();
             boolean isEverywhere = onEach(name).size() == config.shards().size() && hasRetryTopic(name);
-            if (!isEverywhere) missing.add(catalog.get().everywhere(config.shards(), GroupConfig.named(name)));
+            if (!isEverywhere) missing.add(catalog.get().everywhere(config.shards(), group));
         }
         return missing.isEmpty() || (mayCreate() && hasRoomFor(missing.size())) ? missing : List.of();
     }

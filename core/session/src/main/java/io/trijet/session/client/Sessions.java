@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import io.trijet.broker.group.NewGroupRule;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
@@ -11,7 +12,6 @@ import io.trijet.grpc.wire.Status;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
-import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
@@ -97,10 +97,12 @@ public final class Sessions {
     private void sendSettings(Session.Stream stream) {
         var wanted = stream.wanted;
         var name = wanted.getSubscription().getGroup().getName();
-        var group = catalog.get().whole().group(name);
+        var topics = wanted.getSubscription().getSubscriptionsList().stream()
+                .map(entry -> entry.getTopic().getName())
+                .toList();
         var settings = wanted.hasPublishing()
                 ? rules.producer(wanted)
-                : rules.consumer(wanted, group == null ? GroupConfig.named(name) : group);
+                : rules.consumer(wanted, NewGroupRule.settings(catalog.get(), name, topics));
         if (settings.equals(stream.sent)) return;
         stream.sent = settings;
         stream.call.send(TelemetryCommand.newBuilder()

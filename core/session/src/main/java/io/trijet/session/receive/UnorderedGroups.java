@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns of consumer groups that receive a FIFO topic without ordering. A group created by its first consumer is
-/// unordered, and nothing else reveals it: messages of a message group simply overtake each other.
+/// Warns of consumer groups that receive a FIFO topic without ordering. Nothing else reveals it:
+/// messages of a message group simply overtake each other.
 ///
 /// Written by the session lane; readable from any thread.
 public final class UnorderedGroups {
@@ -54,7 +54,8 @@ public final class UnorderedGroups {
         var group = known.group(pair.group);
         return topic != null
                 && topic.isFifo()
-                && (group == null || !group.orderly())
+                && group != null
+                && !group.orderly()
                 && memberships.of(pair.group) != null;
     }
 
