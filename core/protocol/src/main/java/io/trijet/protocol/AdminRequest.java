@@ -122,7 +122,8 @@ public sealed interface AdminRequest extends Request {
             command(to("GET_ALL_PRODUCER_INFO", 328, NODE, ANY_REPLICA), (_, _) -> new AllProducers(), cluster(GET)),
             command(
                     to("GET_CONSUMER_RUNNING_INFO", 307, NODE, ANY_REPLICA),
-                    (in, _) -> new ConsumerRunningInfo(in.text("consumerGroup"), in.text("clientId")),
+                    (in, _) -> new ConsumerRunningInfo(
+                            in.text("consumerGroup"), in.text("clientId"), in.flag("jstackEnable", false)),
                     group(ConsumerRunningInfo::group, GET)),
             command(
                     to("CONSUME_MESSAGE_DIRECTLY", 309, NODE, ANY_REPLICA),
@@ -244,7 +245,7 @@ public sealed interface AdminRequest extends Request {
     record ConsumerStatusOf(String topic, String group, Optional<String> clientAddress) implements AdminRequest {}
 
     /// The broker relays it to the client.
-    record ConsumerRunningInfo(String group, String clientId) implements AdminRequest {}
+    record ConsumerRunningInfo(String group, String clientId, boolean wantsStacks) implements AdminRequest {}
 
     /// The broker relays it, with the message, to the client.
     record ConsumeDirectly(String group, Optional<String> clientId, Optional<String> messageId, Optional<String> topic)

@@ -28,6 +28,11 @@ final class RecordedCall implements Responder {
         listener.request(request.toByteArray());
     }
 
+    /// A further request on a stream.
+    void request(Message request) {
+        listener.request(request.toByteArray());
+    }
+
     void cancel() {
         listener.cancel();
     }

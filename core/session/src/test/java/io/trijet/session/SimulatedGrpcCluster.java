@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -167,14 +168,21 @@ final class SimulatedGrpcCluster {
 
     /// As a remoting client.
     Frame ask(int node, int code, Fields fields, MemorySegment body) {
+        return begin(node, code, fields, body).get();
+    }
+
+    /// The same without waiting: the result lets time pass until the answer has come.
+    Supplier<Frame> begin(int node, int code, Fields fields, MemorySegment body) {
         var answers = new ArrayList<Optional<Frame>>();
         node(node)
                 .broker
                 .handle(
                         RequestRouter.requestFrame(code, fields, body),
                         new InternalConnection(new Address("10.0.1.1", 1), Limits.DEFAULT, answers::add));
-        await(() -> !answers.isEmpty());
-        return answers.getFirst().orElseThrow();
+        return () -> {
+            await(() -> !answers.isEmpty());
+            return answers.getFirst().orElseThrow();
+        };
     }
 
     int nextPort() {

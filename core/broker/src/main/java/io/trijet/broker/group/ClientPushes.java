@@ -22,6 +22,11 @@ public final class ClientPushes {
     /// Maximum number of requests that wait for an answer.
     static final int MAX_WAITING = 10_000;
 
+    static final Response BUSY = Response.reject(
+            ResponseCode.SYSTEM_BUSY, MAX_WAITING + " requests to clients are waiting for responses; try again");
+    static final Response LATE =
+            Response.reject(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
+
     private record PendingPush(Connection connection, Lane.Timer timer, Consumer<Optional<Response>> whenKnown) {}
 
     private final Clock clock;

@@ -14,43 +14,31 @@ import io.trijet.protocol.body.ConsumerStatus;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.MalformedJsonException;
-import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.client.ClientRegistry;
-import io.trijet.shard.message.MessageFinder.Found;
-import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.route.RequestRouter;
-import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/// Relays requests to connected clients, and their responses back: a consumer's status, consuming one message directly,
-/// and the replies of request/reply messages.
+/// Relays requests to connected clients, and their responses back: the progress of a group's consumers, and the replies
+/// of request/reply messages.
 ///
 /// Owned by the shard's lane. A reply is sent to its client and not stored.
 public final class RelayedRequests implements Feature {
-    private static final long TOOL_NANOS = 10_000_000_000L;
     private static final long CLIENT_NANOS = 3_000_000_000L;
 
-    private final ShardContext context;
     private final ClientRegistry registry;
     private final ClientPushes pushes;
-    private final RequestRouter router;
     private final Clock clock;
     private final WireHost storeHost;
 
-    public RelayedRequests(ShardContext context, RequestRouter router, ClientRegistry registry, ClientPushes pushes) {
-        this.context = context;
+    public RelayedRequests(ShardContext context, ClientRegistry registry, ClientPushes pushes) {
         this.registry = registry;
         this.pushes = pushes;
-        this.router = router;
         clock = context.clock();
         storeHost = WireHost.of(context.storeHost());
     }
@@ -58,64 +46,8 @@ public final class RelayedRequests implements Feature {
     @Override
     public void install(RequestHandlers handlers) {
         handlers.onResponse(pushes::answered);
-        handlers.on(AdminRequest.ConsumerRunningInfo.class, this::runningInfo);
-        handlers.on(AdminRequest.ConsumeDirectly.class, this::consumeDirectly);
         handlers.on(AdminRequest.ConsumerStatusOf.class, this::status);
         handlers.on(Request.SendReply.class, this::reply);
-    }
-
-    private void runningInfo(AdminRequest.ConsumerRunningInfo request, Exchange exchange) {
-        var consumer = consumer(request.group(), request.clientId());
-        if (consumer == null) rejectAbsent(request.group(), request.clientId(), exchange);
-        else
-            relay(
-                    consumer,
-                    Push.relay(exchange.request().command(), exchange.request().fields(), Response.NO_BODY),
-                    exchange);
-    }
-
-    private void consumeDirectly(AdminRequest.ConsumeDirectly request, Exchange exchange) {
-        var clientId = request.clientId().orElse("");
-        if (consumer(request.group(), clientId) == null) rejectAbsent(request.group(), clientId, exchange);
-        else if (request.physicalOffset() < 0) rejectMessage(request, exchange);
-        else
-            router.find(
-                    request, exchange.request(), context.lane(), found -> consumeDirectly(request, found, exchange));
-    }
-
-    /// The message was looked for in its group's log; the consumer may have gone meanwhile.
-    private void consumeDirectly(AdminRequest.ConsumeDirectly request, Found found, Exchange exchange) {
-        var clientId = request.clientId().orElse("");
-        var consumer = consumer(request.group(), clientId);
-        if (consumer == null) rejectAbsent(request.group(), clientId, exchange);
-        else
-            switch (found) {
-                case Found.Rejected(var answer) -> exchange.answer(answer);
-                case Found.Message(var bytes) -> relay(consumer, consume(exchange.request(), bytes), exchange);
-            }
-    }
-
-    /// With the broker name that the message is of.
-    private Push consume(ArrivedRequest request, MemorySegment message) {
-        int shard = MessageWriter.shardNumber(MessageCodec.physicalOffset(message, 0));
-        var fields = Fields.builder();
-        request.fields().forEach(fields::add);
-        fields.add("brokerName", context.config().shards().get(shard));
-        return Push.relay(request.command(), fields.build(), message);
-    }
-
-    private static void rejectMessage(AdminRequest.ConsumeDirectly request, Exchange exchange) {
-        exchange.reject(
-                ResponseCode.SYSTEM_ERROR,
-                "message not found: " + request.messageId().orElse(""));
-    }
-
-    private void relay(Connection consumer, Push push, Exchange exchange) {
-        boolean asked = pushes.ask(consumer, push, TOOL_NANOS, answer -> {
-            if (answer.isPresent()) exchange.answer(answer.get());
-            else exchange.reject(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
-        });
-        if (!asked) rejectBusy(exchange);
     }
 
     /// Asks every consumer of the group; those that do not answer in time are left out.
@@ -188,7 +120,7 @@ public final class RelayedRequests implements Feature {
             if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) exchange.answer(replied(message));
             else exchange.reject(ResponseCode.SYSTEM_ERROR, "the client '" + clientId + "' did not accept the reply");
         });
-        if (!asked) rejectBusy(exchange);
+        if (!asked) exchange.answer(ClientPushes.BUSY);
     }
 
     private static Response replied(Request.Send message) {
@@ -197,26 +129,5 @@ public final class RelayedRequests implements Feature {
                 .add("queueId", Math.max(0, message.queueId()))
                 .add("queueOffset", 0)
                 .build());
-    }
-
-    private @Nullable Connection consumer(String group, String clientId) {
-        for (var connection : registry.consumersOf(group)) {
-            var client = registry.client(connection);
-            if (client != null && client.id().equals(clientId)) return connection;
-        }
-        return null;
-    }
-
-    private static void rejectAbsent(String group, String clientId, Exchange exchange) {
-        exchange.reject(
-                ResponseCode.SYSTEM_ERROR,
-                "the consumer '" + clientId + "' of group " + group
-                        + " is not connected here, or is a version 5 client, to which this request is not relayed");
-    }
-
-    private static void rejectBusy(Exchange exchange) {
-        exchange.reject(
-                ResponseCode.SYSTEM_BUSY,
-                ClientPushes.MAX_WAITING + " requests to clients are waiting for responses; try again");
     }
 }

@@ -7,6 +7,7 @@ import io.trijet.broker.group.Assignments;
 import io.trijet.broker.group.ClientPushes;
 import io.trijet.broker.group.ClientQueries;
 import io.trijet.broker.group.ConsumerOffsets;
+import io.trijet.broker.group.ConsumerRelay;
 import io.trijet.broker.group.GroupAdministration;
 import io.trijet.broker.group.GroupCreator;
 import io.trijet.broker.group.GroupProgress;
@@ -18,6 +19,7 @@ import io.trijet.broker.group.RegistrationBarrier;
 import io.trijet.broker.group.RegistrationExchange;
 import io.trijet.broker.group.RelayedRequests;
 import io.trijet.broker.group.RequestModes;
+import io.trijet.broker.group.SessionQueries;
 import io.trijet.broker.group.StaleOffsets;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pop.AckHandler;
@@ -100,7 +102,14 @@ final class ConsumerFeatures {
                                 node.requests().router(),
                                 node.cluster().level()),
                         pushes),
-                new RelayedRequests(context, node.requests().router(), registry, pushes),
+                new RelayedRequests(context, registry, pushes),
+                new ConsumerRelay(
+                        context,
+                        node.requests().router(),
+                        pushes,
+                        new SessionQueries(context, registry, groups),
+                        new ConsumerRelay.OtherNodes(
+                                far, node.requests().forwarder(), node.cluster().level())),
                 new ProducerChecks(context, node.clients().producers(), registry, far, pushes),
                 new Assignments(
                         new ClusterTopics(config, state.catalog()),

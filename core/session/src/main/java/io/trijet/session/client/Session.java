@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,8 @@ final class Session implements SessionConnection {
     /// Registrations that wait for their result.
     private final Set<PendingResult> pending = new LinkedHashSet<>();
 
+    private final PendingCommands commands;
+    private final long startedMillis;
     private Caller caller;
     private Heartbeat heartbeat;
     private long registeredNanos;
@@ -69,6 +72,8 @@ final class Session implements SessionConnection {
         this.heartbeat = heartbeat;
         this.whenExpired = whenExpired;
         remote = caller.remote();
+        commands = new PendingCommands(lane);
+        startedMillis = lane.wallMillis();
     }
 
     ClientKey client() {
@@ -118,6 +123,10 @@ final class Session implements SessionConnection {
                 }));
     }
 
+    void received(TelemetryCommand response) {
+        commands.received(response);
+    }
+
     long registeredNanos() {
         return registeredNanos;
     }
@@ -147,6 +156,29 @@ final class Session implements SessionConnection {
     @Override
     public Address remote() {
         return remote;
+    }
+
+    @Override
+    public long startedMillis() {
+        return startedMillis;
+    }
+
+    @Override
+    public void consume(StoredMessage message, Consumer<Reply> then) {
+        ask(
+                (command, nonce) -> command.getVerifyMessageCommandBuilder()
+                        .setNonce(nonce)
+                        .setMessage(Messages.toClient(message, message.topic(), new BodyDecompressor())),
+                then);
+    }
+
+    @Override
+    public void threadStacks(Consumer<Reply> then) {
+        ask((command, nonce) -> command.getPrintThreadStackTraceCommandBuilder().setNonce(nonce), then);
+    }
+
+    private void ask(BiConsumer<TelemetryCommand.Builder, String> fill, Consumer<Reply> then) {
+        lane.post(() -> commands.send(latestStream().map(stream -> stream.call), fill, then));
     }
 
     @Override

@@ -66,13 +66,19 @@ public final class Sessions {
     /// They are answered once the client is registered and its group exists.
     public void command(TelemetryCommand command, Call call) {
         var wanted = command.getSettings();
-        if (!command.hasSettings()) call.readNext();
+        if (!command.hasSettings()) received(command, call);
         else if (isLite(wanted.getClientType())) call.reject(Code.UNSUPPORTED, LITE);
         else if (wanted.getClientType() == ClientType.UNRECOGNIZED)
             call.reject(Code.UNRECOGNIZED_CLIENT_TYPE, "unknown client type " + wanted.getClientTypeValue());
         else if (!wanted.hasPublishing() && !wanted.hasSubscription())
             call.reject(Code.BAD_REQUEST, "there is no publishing or subscription data in settings");
         else settle(wanted, call);
+    }
+
+    private void received(TelemetryCommand response, Call call) {
+        var session = byClient.get(call.caller().client());
+        if (session != null) session.received(response);
+        call.readNext();
     }
 
     private void settle(Settings wanted, Call call) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -68,6 +69,14 @@ public final class RemoteClients {
                 .map(each -> each.getKey().node())
                 .distinct()
                 .toList();
+    }
+
+    /// A node at which this consumer of the group is connected.
+    public Optional<NodeId> nodeOfConsumer(String group, String clientId) {
+        return consumers.getOrDefault(group, Map.of()).entrySet().stream()
+                .filter(each -> each.getValue().id().equals(clientId))
+                .map(each -> each.getKey().node())
+                .findFirst();
     }
 
     private void link(Place place, Client client, SortedSet<String> changed) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
@@ -140,6 +141,34 @@ final class GrpcClientsTest {
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(MqAdmin.run(SharedCluster.namesrv(), "consumerConnection -g " + group))
                         .contains("JAVA", "127.0.0.1:", topic));
+    }
+
+    @Test
+    void mqadmin_gets_the_stacks_of_a_push_consumer_and_resends_it_a_message() throws Exception {
+        var pushed = Clients.unique("cg");
+        var bodies = new CopyOnWriteArrayList<String>();
+        clients.pushConsumer(pushed, topic, message -> {
+            bodies.add(body(message));
+            return ConsumeResult.SUCCESS;
+        });
+        var id = producer().send(message(topic, "twice").build()).getMessageId();
+        Awaitility.await().atMost(PATIENCE).until(() -> bodies.contains("twice"));
+        var connections = MqAdmin.run(SharedCluster.namesrv(), "consumerConnection -g " + pushed);
+        var clientId = connections
+                .lines()
+                .filter(line -> line.contains("JAVA"))
+                .findFirst()
+                .orElseThrow()
+                .split(" ", -1)[0];
+        var consumer = " -g " + pushed + " -i " + clientId;
+
+        assertThat(MqAdmin.run(SharedCluster.namesrv(), "consumerStatus -s" + consumer))
+                .contains("CONSUME_PASSIVELY", topic, "RocketmqMessageConsumption");
+        assertThat(MqAdmin.run(
+                        SharedCluster.namesrv(),
+                        "queryMsgByUniqueKey -t " + topic + " -i " + id + " -g " + pushed + " -d " + clientId))
+                .contains("CR_SUCCESS");
+        assertThat(bodies).filteredOn("twice"::equals).hasSizeGreaterThanOrEqualTo(2);
     }
 
     @Test

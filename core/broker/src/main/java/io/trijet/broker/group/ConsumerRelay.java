@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.broker.feature.Feature;
+import io.trijet.environment.Connection;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Push;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.client.RemoteClients;
+import io.trijet.shard.client.SessionConnection;
+import io.trijet.shard.forward.Forwarder;
+import io.trijet.shard.message.MessageFinder.Found;
+import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.InternalConnection;
+import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.route.RequestRouter;
+import java.lang.foreign.MemorySegment;
+import org.jspecify.annotations.Nullable;
+
+/// Relays a tool's request to one consumer, on whichever node it is connected: for its status, or to consume a message.
+///
+/// Owned by the first shard's lane. A request takes at most one hop and is never repeated.
+public final class ConsumerRelay implements Feature {
+    private static final long TIMEOUT_NANOS = 10_000_000_000L;
+
+    /// What it takes to reach a consumer that is connected to another node.
+    public record OtherNodes(RemoteClients clients, Forwarder forwarder, FeatureLevel level) {}
+
+    private final ShardContext context;
+    private final RequestRouter router;
+    private final ClientPushes pushes;
+    private final SessionQueries sessions;
+    private final OtherNodes others;
+
+    public ConsumerRelay(
+            ShardContext context,
+            RequestRouter router,
+            ClientPushes pushes,
+            SessionQueries sessions,
+            OtherNodes others) {
+        this.context = context;
+        this.router = router;
+        this.pushes = pushes;
+        this.sessions = sessions;
+        this.others = others;
+    }
+
+    @Override
+    public void install(RequestHandlers handlers) {
+        handlers.on(AdminRequest.ConsumerRunningInfo.class, this::runningInfo);
+        handlers.on(AdminRequest.ConsumeDirectly.class, this::consumeDirectly);
+    }
+
+    private void runningInfo(AdminRequest.ConsumerRunningInfo request, Exchange exchange) {
+        var arrived = exchange.request();
+        switch (consumer(request.group(), request.clientId())) {
+            case null -> askElsewhere(request.group(), request.clientId(), exchange);
+            case SessionConnection session -> sessions.runningInfo(session, request, exchange);
+            case Connection consumer ->
+                relay(consumer, Push.relay(arrived.command(), arrived.fields(), Response.NO_BODY), exchange);
+        }
+    }
+
+    private void consumeDirectly(AdminRequest.ConsumeDirectly request, Exchange exchange) {
+        var clientId = request.clientId().orElse("");
+        if (consumer(request.group(), clientId) == null) askElsewhere(request.group(), clientId, exchange);
+        else if (request.physicalOffset() < 0)
+            exchange.reject(
+                    ResponseCode.SYSTEM_ERROR,
+                    "message not found: " + request.messageId().orElse(""));
+        else
+            router.find(
+                    request,
+                    exchange.request(),
+                    context.lane(),
+                    found -> exchange.guard(() -> {
+                        switch (found) {
+                            case Found.Rejected(var answer) -> exchange.answer(answer);
+                            case Found.Message(var bytes) -> consume(request.group(), clientId, bytes, exchange);
+                        }
+                    }));
+    }
+
+    /// The consumer may have gone while the message was looked for.
+    private void consume(String group, String clientId, MemorySegment message, Exchange exchange) {
+        switch (consumer(group, clientId)) {
+            case null -> rejectAbsent(group, clientId, exchange);
+            case SessionConnection session -> sessions.consume(session, message, exchange);
+            case Connection consumer -> relay(consumer, withMessage(exchange.request(), message), exchange);
+        }
+    }
+
+    /// With the broker name that the message is of.
+    private Push withMessage(ArrivedRequest request, MemorySegment message) {
+        int shard = MessageWriter.shardNumber(MessageCodec.physicalOffset(message, 0));
+        var fields = Fields.builder();
+        request.fields().forEach(fields::add);
+        fields.add("brokerName", context.config().shards().get(shard));
+        return Push.relay(request.command(), fields.build(), message);
+    }
+
+    private void relay(Connection consumer, Push push, Exchange exchange) {
+        if (!pushes.ask(consumer, push, TIMEOUT_NANOS, answer -> exchange.answer(answer.orElse(ClientPushes.LATE))))
+            exchange.answer(ClientPushes.BUSY);
+    }
+
+    /// A version 5 consumer, or one behind a load balancer, need not be connected to the node that the tool asks.
+    private void askElsewhere(String group, String clientId, Exchange exchange) {
+        var request = exchange.request();
+        var node = others.clients.nodeOfConsumer(group, clientId);
+        if (node.isEmpty() || request.isForwarded() || others.level.current() < FeatureLevel.SESSIONS) {
+            rejectAbsent(group, clientId, exchange);
+            return;
+        }
+        var catcher = new InternalConnection(
+                request.remote(),
+                context.config().settings().protocol(),
+                answer -> context.lane()
+                        .post(() -> exchange.answer(answer.map(Response::of).orElse(ClientPushes.LATE))));
+        others.forwarder.ask(request.askedBy(catcher), context.number(), node.get());
+    }
+
+    private @Nullable Connection consumer(String group, String clientId) {
+        var registry = sessions.registry();
+        for (var connection : registry.consumersOf(group)) {
+            var client = registry.client(connection);
+            if (client != null && client.id().equals(clientId)) return connection;
+        }
+        return null;
+    }
+
+    private static void rejectAbsent(String group, String clientId, Exchange exchange) {
+        exchange.reject(
+                ResponseCode.SYSTEM_ERROR, "the consumer '" + clientId + "' of group " + group + " is not connected");
+    }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.client;
+
+import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.SessionLane;
+import io.trijet.shard.client.SessionConnection.Reply;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/// The commands that were sent to one client and wait for its response. Owned by the session lane.
+///
+/// Each command gets one reply: the client's, or a rejection when its time is over.
+final class PendingCommands {
+    private static final int MAX_COUNT = 8;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Reply LATE =
+            new Reply.Rejected(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
+
+    private final SessionLane lane;
+    private final Map<String, Consumer<Reply>> byNonce = new HashMap<>();
+    private long count;
+
+    PendingCommands(SessionLane lane) {
+        this.lane = lane;
+    }
+
+    /// `fill` gets the empty command and its nonce. The nonce includes the time, so that a late response cannot match a
+    /// command of the client's next session.
+    void send(Optional<Call> stream, BiConsumer<TelemetryCommand.Builder, String> fill, Consumer<Reply> then) {
+        if (stream.isEmpty())
+            then.accept(new Reply.Rejected(ResponseCode.CONSUMER_NOT_ONLINE, "the consumer has no telemetry stream"));
+        else if (byNonce.size() >= MAX_COUNT)
+            then.accept(new Reply.Rejected(
+                    ResponseCode.SYSTEM_BUSY, MAX_COUNT + " requests to this consumer are unanswered; try again"));
+        else {
+            var nonce = lane.nanos() + "-" + count++;
+            byNonce.put(nonce, then);
+            lane.after(TIMEOUT.toNanos(), () -> reply(nonce, LATE));
+            var command = TelemetryCommand.newBuilder();
+            fill.accept(command, nonce);
+            stream.get().send(command.build());
+        }
+    }
+
+    /// Ignores anything but a response to a pending command.
+    void received(TelemetryCommand response) {
+        var stacks = response.getThreadStackTrace();
+        var nonce = response.hasVerifyMessageResult()
+                ? response.getVerifyMessageResult().getNonce()
+                : stacks.getNonce();
+        var code = response.getStatus().getCode();
+        Reply reply = switch (code) {
+            case OK -> new Reply.Done(stacks.getThreadStackTrace());
+            case FAILED_TO_CONSUME_MESSAGE -> new Reply.NotConsumed();
+            default -> new Reply.Rejected(ResponseCode.SYSTEM_ERROR, "the consumer has responded with " + code);
+        };
+        reply(nonce, reply);
+    }
+
+    private void reply(String nonce, Reply reply) {
+        var then = byNonce.remove(nonce);
+        if (then != null) then.accept(reply);
+    }
+}
