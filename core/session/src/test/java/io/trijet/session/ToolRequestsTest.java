@@ -122,11 +122,15 @@ final class ToolRequestsTest {
         assertThat(TestClient.shown(client.receive())).containsExactly("0/1");
     }
 
-    @Test
-    void a_client_without_a_listener_is_not_reported_to_have_consumed() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_client_without_a_listener_is_not_reported_to_have_consumed(boolean isNodejs) {
         var asked = resendFirstMessage(0);
+        var command = nextCommand().getVerifyMessageCommand();
+        var response = outcome(command.getNonce(), Code.NOT_IMPLEMENTED);
 
-        stream.request(outcome(nextCommand().getVerifyMessageCommand().getNonce(), Code.NOT_IMPLEMENTED));
+        stream.request(
+                isNodejs ? response.toBuilder().setVerifyMessageCommand(command).build() : response);
 
         assertThat(asked.get().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(asked.get().remark()).contains("NOT_IMPLEMENTED");

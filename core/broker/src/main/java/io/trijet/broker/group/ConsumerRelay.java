@@ -3,6 +3,7 @@ package io.trijet.broker.group;
 
 import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Connection;
+import io.trijet.environment.NodeId;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Push;
@@ -61,16 +62,18 @@ public final class ConsumerRelay implements Feature {
     private void runningInfo(AdminRequest.ConsumerRunningInfo request, Exchange exchange) {
         var arrived = exchange.request();
         switch (consumer(request.group(), request.clientId())) {
-            case null -> askElsewhere(request.group(), request.clientId(), exchange);
+            case null -> askElsewhere(request.group(), request.clientId(), arrived, exchange);
             case SessionConnection session -> sessions.runningInfo(session, request, exchange);
             case Connection consumer ->
                 relay(consumer, Push.relay(arrived.command(), arrived.fields(), Response.NO_BODY), exchange);
         }
     }
 
+    /// The node that is asked finds the message and checks the permission for it. If it forwards the request, the
+    /// message is its body, because the consumer's node may have no replica of that shard.
     private void consumeDirectly(AdminRequest.ConsumeDirectly request, Exchange exchange) {
-        var clientId = request.clientId().orElse("");
-        if (consumer(request.group(), clientId) == null) askElsewhere(request.group(), clientId, exchange);
+        var arrived = exchange.request();
+        if (arrived.isForwarded()) consume(request, arrived.own().body(), exchange);
         else if (request.physicalOffset() < 0)
             exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
@@ -78,20 +81,21 @@ public final class ConsumerRelay implements Feature {
         else
             router.find(
                     request,
-                    exchange.request(),
+                    arrived,
                     context.lane(),
                     found -> exchange.guard(() -> {
                         switch (found) {
                             case Found.Rejected(var answer) -> exchange.answer(answer);
-                            case Found.Message(var bytes) -> consume(request.group(), clientId, bytes, exchange);
+                            case Found.Message(var bytes) -> consume(request, bytes, exchange);
                         }
                     }));
     }
 
-    /// The consumer may have gone while the message was looked for.
-    private void consume(String group, String clientId, MemorySegment message, Exchange exchange) {
-        switch (consumer(group, clientId)) {
-            case null -> rejectAbsent(group, clientId, exchange);
+    private void consume(AdminRequest.ConsumeDirectly request, MemorySegment message, Exchange exchange) {
+        var clientId = request.clientId().orElse("");
+        switch (consumer(request.group(), clientId)) {
+            case null ->
+                askElsewhere(request.group(), clientId, exchange.request().withBody(message), exchange);
             case SessionConnection session -> sessions.consume(session, message, exchange);
             case Connection consumer -> relay(consumer, withMessage(exchange.request(), message), exchange);
         }
@@ -112,19 +116,26 @@ public final class ConsumerRelay implements Feature {
     }
 
     /// A version 5 consumer, or one behind a load balancer, need not be connected to the node that the tool asks.
-    private void askElsewhere(String group, String clientId, Exchange exchange) {
-        var request = exchange.request();
+    private void askElsewhere(String group, String clientId, ArrivedRequest request, Exchange exchange) {
         var node = others.clients.nodeOfConsumer(group, clientId);
-        if (node.isEmpty() || request.isForwarded() || others.level.current() < FeatureLevel.SESSIONS) {
-            rejectAbsent(group, clientId, exchange);
-            return;
-        }
+        var tooEarly = others.level.rejection(FeatureLevel.SESSIONS, "requests to a consumer on another node");
+        if (node.isEmpty() || request.isForwarded())
+            exchange.reject(
+                    ResponseCode.SYSTEM_ERROR,
+                    "the consumer '" + clientId + "' of group " + group + " is not connected");
+        else if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+        else forward(request, node.get(), exchange);
+    }
+
+    private void forward(ArrivedRequest request, NodeId node, Exchange exchange) {
+        var silence = Response.reject(
+                ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer, or its node " + node + ", did not respond in time");
         var catcher = new InternalConnection(
                 request.remote(),
                 context.config().settings().protocol(),
                 answer -> context.lane()
-                        .post(() -> exchange.answer(answer.map(Response::of).orElse(ClientPushes.LATE))));
-        others.forwarder.ask(request.askedBy(catcher), context.number(), node.get());
+                        .post(() -> exchange.answer(answer.map(Response::of).orElse(silence))));
+        others.forwarder.ask(request.askedBy(catcher), context.number(), node);
     }
 
     private @Nullable Connection consumer(String group, String clientId) {
@@ -134,10 +145,5 @@ public final class ConsumerRelay implements Feature {
             if (client != null && client.id().equals(clientId)) return connection;
         }
         return null;
-    }
-
-    private static void rejectAbsent(String group, String clientId, Exchange exchange) {
-        exchange.reject(
-                ResponseCode.SYSTEM_ERROR, "the consumer '" + clientId + "' of group " + group + " is not connected");
     }
 }

@@ -3,8 +3,10 @@
 /// Start with `HeartbeatHandler`, `ConsumerOffsets` and `QueueLocks`. Nothing here delivers a message.
 ///
 /// Members: `HeartbeatHandler` handles clients' heartbeats and notifies groups of changes, `RegistrationExchange`
-/// shares registrations with other nodes, `ClientQueries` handles queries, and `RelayedRequests` queries clients on a
-/// tool's behalf. Progress: `ConsumerOffsets` holds the committed offsets, `OffsetHandler` handles requests about
+/// shares registrations with other nodes, `ClientQueries` handles queries, and `ConsumerRelay` and
+/// `RelayedRequests` query clients on a tool's behalf.
+///
+/// Progress: `ConsumerOffsets` holds the committed offsets, `OffsetHandler` handles requests about
 /// offsets and times, `StartOffsetRule` decides where a new group starts, and `ProgressForwarder` sends a new leader
 /// the offsets it missed. Locks: `LockRule` decides and `QueueLocks` applies the decision. `SubscriptionGroups` and
 /// `GroupAdministration` create and update groups.

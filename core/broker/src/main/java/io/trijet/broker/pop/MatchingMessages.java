@@ -26,7 +26,8 @@ record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReade
         if (matches(step, message)) step.batch().add(PoppedMessage.copyOf(queue, queueOffset, 1, message));
     }
 
-    /// Tags are compared whole: the index has only their hashes, and not every client looks again.
+    /// Also for redeliveries. Tags are compared whole: the index has only their hashes, and not every client
+    /// looks again.
     static boolean matches(PopSource.Step step, MemorySegment message) {
         var wanted = step.pop().request().wanted();
         var filter = step.pop().filter();

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /// Adds the messages of one queue whose invisible time has expired to a pop's batch. Those that its filter no longer
-/// matches are skipped, as new ones are. Messages from the retry topic are not filtered, because they may have been
-/// redriven on purpose. Owned by the shard's lane.
+/// matches are skipped, as new ones are. Those under an alias of a retry queue are not filtered, because they may
+/// have been redriven on purpose. Owned by the shard's lane.
 final class Redeliveries {
     /// Deliveries of one queue that one step looks at.
     private static final int MAX_DELIVERIES = 64;

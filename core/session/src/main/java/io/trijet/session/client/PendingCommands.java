@@ -51,9 +51,12 @@ final class PendingCommands {
     /// Ignores anything but a response to a pending command.
     void received(TelemetryCommand response) {
         var stacks = response.getThreadStackTrace();
-        var nonce = response.hasVerifyMessageResult()
-                ? response.getVerifyMessageResult().getNonce()
-                : stacks.getNonce();
+        var nonce = switch (response.getCommandCase()) {
+            case VERIFY_MESSAGE_RESULT -> response.getVerifyMessageResult().getNonce();
+            // The Node.js client responds with the command.
+            case VERIFY_MESSAGE_COMMAND -> response.getVerifyMessageCommand().getNonce();
+            default -> stacks.getNonce();
+        };
         var code = response.getStatus().getCode();
         Reply reply = switch (code) {
             case OK -> new Reply.Done(stacks.getThreadStackTrace());
