@@ -210,7 +210,7 @@ public sealed interface CatalogRequest extends Request {
         public static final String ONLY_CONSUME_ENABLE = "trijetOnlyConsumeEnable";
     }
 
-    /// `ifMissing`: only their names count, and they are created as their first consumer would.
+    /// `ifMissing`: they are created as by their first consumer, so only their names and `orderly` count.
     record CreateGroups(List<GroupConfig> groups, boolean ifMissing) implements CatalogRequest {
         public CreateGroups {
             groups = List.copyOf(groups);

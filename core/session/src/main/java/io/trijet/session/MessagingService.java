@@ -177,8 +177,14 @@ public final class MessagingService implements CallService {
     }
 
     private void receive(ReceiveMessageRequest request, Call call) {
-        unordered.receives(request);
-        receiving.receive(request, call);
+        sessions.receives(
+                call.caller(),
+                request,
+                () -> call.guard(() -> {
+                    if (call.isOver()) return;
+                    unordered.receives(request);
+                    receiving.receive(request, call);
+                }));
     }
 
     private void terminate(Call call) {

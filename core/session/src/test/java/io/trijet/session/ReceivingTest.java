@@ -189,15 +189,6 @@ final class ReceivingTest {
         assertThat(cluster.node(1).service().warnings()).isEmpty();
     }
 
-    @Test
-    void a_receive_of_a_fifo_topic_is_ordered_before_its_new_group_is_known() {
-        sendInOrder(1, "a", "a");
-
-        assertThat(shown(client.receive(receivingSimply("orders").setBatchSize(1))))
-                .containsExactly("0/1");
-        assertThat(receiveInOrder()).isEmpty();
-    }
-
     // ---- by priority
 
     private void sendWithPriorities(int... priorities) {

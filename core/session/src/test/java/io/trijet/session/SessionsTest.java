@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -145,55 +144,16 @@ final class SessionsTest {
     @ValueSource(ints = {0, 1, 2})
     void a_consumer_creates_its_group_at_any_node_and_leaves_one_that_exists_as_it_is(int node) throws IOException {
         var cluster = new SimulatedGrpcCluster();
-        new TestClient(cluster, node, "first").stream(TestClient.consumer(ClientType.SIMPLE_CONSUMER));
+        new TestClient(cluster, node, "first").stream(TestClient.subscriber(ClientType.SIMPLE_CONSUMER, TOPIC));
         cluster.pass(Duration.ofSeconds(1));
         assertThat(cluster.node(0).broker().catalog().whole().group(GROUP)).isEqualTo(GroupConfig.named(GROUP));
 
         cluster.createGroup(GROUP, "{\"retryMaxTimes\":3}");
-        new TestClient(cluster, node, "second").stream(TestClient.consumer(ClientType.SIMPLE_CONSUMER));
+        new TestClient(cluster, node, "second").stream(TestClient.subscriber(ClientType.SIMPLE_CONSUMER, TOPIC));
         cluster.pass(Duration.ofSeconds(1));
         assertThat(cluster.node(0).broker().catalog().whole().group(GROUP))
                 .extracting(GroupConfig::maxRetries)
                 .isEqualTo(3);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, orders, true", "1, orders, true", "2, orders, true", "1, orders jobs, false", "1, jobs, false"})
-    void a_new_group_is_ordered_if_it_subscribes_only_to_fifo_topics(int node, String topics, boolean isOrdered)
-            throws IOException {
-        var cluster = new SimulatedGrpcCluster();
-        cluster.createTopic("orders", 1, "+message.type=FIFO");
-
-        var stream = new TestClient(cluster, node, "first")
-                .stream(TestClient.subscriber(ClientType.PUSH_CONSUMER, topics.split(" ", -1)));
-
-        assertThat(isToldOfOrder(stream)).isEqualTo(isOrdered);
-        cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).broker().catalog().whole().group(GROUP))
-                .extracting(GroupConfig::orderly)
-                .isEqualTo(isOrdered);
-    }
-
-    @Test
-    void a_consumer_of_a_fifo_topic_does_not_make_an_existing_group_ordered() throws IOException {
-        var cluster = new SimulatedGrpcCluster();
-        cluster.createTopic("orders", 1, "+message.type=FIFO");
-        cluster.createGroup(GROUP, "{}");
-
-        var stream =
-                new TestClient(cluster, 1, "first").stream(TestClient.subscriber(ClientType.PUSH_CONSUMER, "orders"));
-
-        assertThat(isToldOfOrder(stream)).isFalse();
-        cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).broker().catalog().whole().group(GROUP)).isEqualTo(GroupConfig.named(GROUP));
-    }
-
-    private static boolean isToldOfOrder(RecordedCall stream) {
-        return stream.received(TelemetryCommand.class)
-                .getFirst()
-                .getSettings()
-                .getSubscription()
-                .getFifo();
     }
 
     /// The Node.js client would open another one, and its process would never end.

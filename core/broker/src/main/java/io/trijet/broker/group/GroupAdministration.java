@@ -80,13 +80,9 @@ public final class GroupAdministration implements Feature {
         handlers.on(CatalogRequest.DeleteGroup.class, this::delete);
     }
 
-    /// For a consumer on another node, which decides nothing but whether its groups are ordered.
-    private void createMissing(List<GroupConfig> asked, Exchange exchange) {
+    private void createMissing(List<GroupConfig> wanted, Exchange exchange) {
         var byName = new LinkedHashMap<String, GroupConfig>();
-        for (var group : asked)
-            byName.put(
-                    group.name(),
-                    NewGroupRule.settings(group.name(), group.orderly() && !groups.isKnown(group.name())));
+        for (var group : wanted) byName.put(group.name(), group);
         var fault = byName.keySet().stream()
                 .flatMap(name -> NameRules.groupFault(name, config.settings().protocol()).stream())
                 .findFirst();

@@ -8,6 +8,7 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.client.Client;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.route.RequestRouter;
 import java.util.List;
@@ -23,7 +24,10 @@ public record GroupCreator(
     /// `whenDone` runs on the lane, whatever the outcome: the next heartbeat tries again. Without a leader it runs at
     /// once, because registering needs none. A leader of an earlier version would reset the settings of a group
     /// that exists, so it is not asked.
-    void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
+    void createMissing(Client client, boolean isVersion5, Runnable whenDone) {
+        var wanted = isVersion5
+                ? ofVersion5(client)
+                : client.memberships().keySet().stream().map(GroupConfig::named).toList();
         boolean isElsewhere = !leadership.isHere() && leadership.leader().isPresent();
         if (!isElsewhere
                 || level.current() < FeatureLevel.SESSIONS
@@ -39,5 +43,14 @@ public record GroupCreator(
                 Fields.of("trijetIfMissing", "true"),
                 Json.writeBytes(body));
         router.ask(context.number(), request, context.config().own().broker(), context.lane(), _ -> whenDone.run());
+    }
+
+    /// Its subscriptions decide on its group's order, and a simple consumer may name them only with its first receive.
+    private List<GroupConfig> ofVersion5(Client client) {
+        boolean mayOrder = level.current() >= FeatureLevel.SESSIONS;
+        return client.memberships().values().stream()
+                .filter(consumer -> !consumer.subscriptions().isEmpty() || groups.isKnown(consumer.group()))
+                .map(consumer -> NewGroupRule.settings(consumer.group(), mayOrder && groups.wantsOrder(consumer)))
+                .toList();
     }
 }

@@ -131,11 +131,10 @@ public final class HeartbeatHandler implements Feature {
                 if (isNew) watch(exchange.connection());
                 report(groupsChanged);
                 boolean asksAgain = heartbeat.fingerprint() == 0 || !complete;
-                boolean isVersion5 = exchange.connection() instanceof SessionConnection;
-                var wanted = client.memberships().values().stream()
-                        .map(each -> groups.wanted(each, isVersion5))
-                        .toList();
-                creator.createMissing(wanted, () -> exchange.answer(heartbeatAnswer(asksAgain)));
+                creator.createMissing(
+                        client,
+                        exchange.connection() instanceof SessionConnection,
+                        () -> exchange.answer(heartbeatAnswer(asksAgain)));
             }
         }
     }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.shard.state.Catalog;
-import java.util.Collection;
 
 /// Decides the settings of a group that its first version 5 consumer creates. Pure.
 ///
@@ -16,14 +16,12 @@ public final class NewGroupRule {
 
     private NewGroupRule() {}
 
-    /// The group's settings if it exists, or else those that a consumer of these topics gives it.
-    public static GroupConfig settings(Catalog catalog, String group, Collection<String> topics) {
+    public static boolean wantsOrder(Catalog catalog, ConsumerRegistration consumer) {
         var whole = catalog.whole();
-        var known = whole.group(group);
-        if (known != null) return known;
-        boolean isOrdered = !topics.isEmpty()
-                && topics.stream().map(whole::topic).allMatch(topic -> topic != null && topic.isFifo());
-        return settings(group, isOrdered);
+        return !consumer.subscriptions().isEmpty()
+                && consumer.subscriptions().stream()
+                        .map(subscription -> whole.topic(subscription.topic()))
+                        .allMatch(topic -> topic != null && topic.isFifo());
     }
 
     static GroupConfig settings(String group, boolean isOrdered) {

@@ -4,7 +4,6 @@ package io.trijet.broker.group;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.append.AppendListener;
@@ -90,16 +89,13 @@ public final class SubscriptionGroups {
                 : elsewhere.firstEntry().getValue();
     }
 
-    /// The settings that a consumer's group gets on the broker names that do not have it.
-    GroupConfig wanted(ConsumerRegistration consumer, boolean isVersion5) {
-        if (!isVersion5 || isKnown(consumer.group())) return GroupConfig.named(consumer.group());
-        var subscribed =
-                consumer.subscriptions().stream().map(Subscription::topic).toList();
-        return NewGroupRule.settings(catalog.get(), consumer.group(), subscribed);
+    boolean wantsOrder(ConsumerRegistration consumer) {
+        return NewGroupRule.wantsOrder(catalog.get(), consumer);
     }
 
     /// Makes groups that a broker name does not have, up to the limit, with their retry topics. `whenDone` runs
-    /// when all that could be done is, whatever the outcome: the next heartbeat tries again.
+    /// when all that could be done is, whatever the outcome: the next heartbeat tries again. Of the wanted settings
+    /// only `orderly` counts.
     void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
         var missing = missing(wanted);
         if (missing.isEmpty()) {
@@ -122,9 +118,18 @@ public final class SubscriptionGroups {
         for (var group : wanted) {
             var name = group.name();
             boolean isEverywhere = onEach(name).size() == config.shards().size() && hasRetryTopic(name);
-            if (!isEverywhere) missing.add(catalog.get().everywhere(config.shards(), group));
+            if (!isEverywhere)
+                missing.add(catalog.get().everywhere(config.shards(), NewGroupRule.settings(name, isOrdered(group))));
         }
         return missing.isEmpty() || (mayCreate() && hasRoomFor(missing.size())) ? missing : List.of();
+    }
+
+    /// A group that is in use keeps its order, because becoming ordered redelivers acknowledged messages. Earlier
+    /// versions served groups without storing them, so offsets count as use.
+    private boolean isOrdered(GroupConfig wanted) {
+        var name = wanted.name();
+        if (isKnown(name)) return config(name).orderly();
+        return wanted.orderly() && machine.state().offsetsOf(name).isEmpty();
     }
 
     /// Gives each group its retry topic, if this node leads and the topic is not there. To be done before the

@@ -7,8 +7,11 @@ import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Result;
+import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Names;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.Caller;
@@ -99,6 +102,10 @@ final class Session implements SessionConnection {
         return !heartbeat.equals(before);
     }
 
+    List<ConsumerRegistration> memberships() {
+        return heartbeat.consumers();
+    }
+
     boolean hasStream() {
         return !streams.isEmpty();
     }
@@ -168,8 +175,17 @@ final class Session implements SessionConnection {
         ask(
                 (command, nonce) -> command.getVerifyMessageCommandBuilder()
                         .setNonce(nonce)
-                        .setMessage(Messages.toClient(message, message.topic(), new BodyDecompressor())),
+                        .setMessage(Messages.toClient(message, originalTopic(message), new BodyDecompressor())),
                 then);
+    }
+
+    private static String originalTopic(StoredMessage message) {
+        var topic = message.topic();
+        if (Names.isRetryTopic(topic))
+            return message.properties().get(PropertyNames.RETRY_TOPIC).orElse(topic);
+        return Names.isForbiddenForProducers(topic)
+                ? message.properties().get(PropertyNames.REAL_TOPIC).orElse(topic)
+                : topic;
     }
 
     @Override

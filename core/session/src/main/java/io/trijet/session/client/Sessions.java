@@ -12,6 +12,7 @@ import io.trijet.grpc.wire.Status;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
@@ -37,6 +38,11 @@ import java.util.function.Supplier;
 public final class Sessions {
     /// A client whose heartbeats go to another node is registered again by its first call after this time.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /// Together they outlast an election, and leave half of a client's usual timeout.
+    private static final int GROUP_LOOKS = 15;
+
+    private static final long GROUP_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final String LITE = "lite consumers are not supported: use a push consumer or a simple consumer";
 
@@ -89,9 +95,10 @@ public final class Sessions {
                 if (session.detach(call) && !session.hasStream()) end(session);
             });
         var stream = session.attach(call, wanted);
-        session.register(
-                broker,
+        registerAndAwaitGroup(
+                session,
                 call.caller(),
+                GROUP_LOOKS,
                 result -> call.guard(() -> {
                     if (result.code() == ResponseCode.SUCCESS) sendSettings(stream);
                     else call.reject(Statuses.of(BrokerRequests.isTransient(result) ? new Result.Unknown("") : result));
@@ -103,12 +110,10 @@ public final class Sessions {
     private void sendSettings(Session.Stream stream) {
         var wanted = stream.wanted;
         var name = wanted.getSubscription().getGroup().getName();
-        var topics = wanted.getSubscription().getSubscriptionsList().stream()
-                .map(entry -> entry.getTopic().getName())
-                .toList();
+        var group = catalog.get().whole().group(name);
         var settings = wanted.hasPublishing()
                 ? rules.producer(wanted)
-                : rules.consumer(wanted, NewGroupRule.settings(catalog.get(), name, topics));
+                : rules.consumer(wanted, group == null ? GroupConfig.named(name) : group);
         if (settings.equals(stream.sent)) return;
         stream.sent = settings;
         stream.call.send(TelemetryCommand.newBuilder()
@@ -158,14 +163,22 @@ public final class Sessions {
         call.answer(HeartbeatResponse.newBuilder().setStatus(status).build());
     }
 
-    /// A consumer asks for messages. Its settings may name that topic only minutes later, and until then the group's
-    /// lag would leave it out.
-    public void receives(Caller caller, ReceiveMessageRequest request) {
+    /// A consumer asks for messages, which `then` looks for. Its settings may name that topic only minutes later, and
+    /// until then the group's lag would leave it out.
+    public void receives(Caller caller, ReceiveMessageRequest request, Runnable then) {
         var type = request.getAutoRenew() ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER;
         var topic = request.getMessageQueue().getTopic();
-        if (catalog.get().whole().topic(topic.getName()) == null) return;
+        if (catalog.get().whole().topic(topic.getName()) == null) {
+            then.run();
+            return;
+        }
         var session = join(caller, () -> ClientHeartbeats.of(caller.clientId(), type, request.getGroup()));
-        if (session.subscribe(request)) register(session, caller, _ -> {});
+        boolean isNews = session.subscribe(request);
+        if (isNews && awaitsGroup(session)) registerAndAwaitGroup(session, caller, GROUP_LOOKS, _ -> then.run());
+        else {
+            if (isNews) register(session, caller, _ -> {});
+            then.run();
+        }
     }
 
     /// The client makes any call.
@@ -199,6 +212,25 @@ public final class Sessions {
             if (result.code() != ResponseCode.SUCCESS && !session.hasStream()) end(session);
             then.accept(result);
         });
+    }
+
+    /// A consumer of FIFO topics must not begin before its new group has reached this node, or it would begin without
+    /// order. The wait is short, because the group may never be created.
+    private void registerAndAwaitGroup(Session session, Caller caller, int looksLeft, Consumer<Result> then) {
+        register(session, caller, result -> {
+            if (result.code() != ResponseCode.SUCCESS || looksLeft == 0 || !awaitsGroup(session)) then.accept(result);
+            else
+                lane.after(GROUP_LOOK_NANOS, () -> {
+                    if (session.hasEnded()) then.accept(new Result.Unknown("the session has ended"));
+                    else registerAndAwaitGroup(session, caller, looksLeft - 1, then);
+                });
+        });
+    }
+
+    private boolean awaitsGroup(Session session) {
+        var known = catalog.get();
+        return session.memberships().stream()
+                .anyMatch(each -> known.whole().group(each.group()) == null && NewGroupRule.wantsOrder(known, each));
     }
 
     /// Its streams stay open: a client that was only frozen might not reopen them for minutes.

@@ -9,7 +9,7 @@ import io.trijet.session.call.Call;
 import java.util.concurrent.TimeUnit;
 
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
-record Receive(ReceiveMessageRequest request, Call call, boolean isOrdered, long invisibleMillis, long endNanos) {
+record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
     private static final int ALL_QUEUES = -1;
 
     String group() {
@@ -49,12 +49,12 @@ record Receive(ReceiveMessageRequest request, Call call, boolean isOrdered, long
                 pollMillis,
                 true,
                 wanted,
-                isOrdered,
+                false,
                 attemptId());
     }
 
     /// Asks whether there is something to pop.
     Request.Notification notification(long pollMillis) {
-        return new Request.Notification(group(), topic(), ALL_QUEUES, pollMillis, isOrdered, "");
+        return new Request.Notification(group(), topic(), ALL_QUEUES, pollMillis, false, "");
     }
 }

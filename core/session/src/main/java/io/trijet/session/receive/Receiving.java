@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
-import io.trijet.broker.group.NewGroupRule;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Result;
@@ -12,7 +11,6 @@ import io.trijet.session.call.Times;
 import io.trijet.session.client.Sessions;
 import io.trijet.shard.state.Catalog;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -51,25 +49,20 @@ public final class Receiving {
     }
 
     public void receive(ReceiveMessageRequest request, Call call) {
-        boolean isOrdered = isOrdered(request);
-        long invisible = request.getAutoRenew() ? givenMillis(isOrdered) : Times.millis(request.getInvisibleDuration());
+        long invisible = request.getAutoRenew()
+                ? givenMillis(request.getGroup().getName())
+                : Times.millis(request.getInvisibleDuration());
         if (invisible < MIN_INVISIBLE_MILLIS)
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too small. min is " + MIN_INVISIBLE_MILLIS);
         else if (invisible > MAX_INVISIBLE_MILLIS)
             call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too large. max is " + MAX_INVISIBLE_MILLIS);
-        else receive(new Receive(request, call, isOrdered, invisible, lane.nanos() + pollNanos(request, call)));
-    }
-
-    /// A new group may not have reached this node or the leader yet.
-    private boolean isOrdered(ReceiveMessageRequest request) {
-        var topics = List.of(request.getMessageQueue().getTopic().getName());
-        return NewGroupRule.settings(catalog.get(), request.getGroup().getName(), topics)
-                .orderly();
+        else receive(new Receive(request, call, invisible, lane.nanos() + pollNanos(request, call)));
     }
 
     /// An ordered consumer works on many messages one after the other, and none may come to it a second time meanwhile.
-    private static long givenMillis(boolean isOrdered) {
-        return isOrdered ? HeldMessages.RENEWED_MILLIS : GIVEN_MILLIS;
+    private long givenMillis(String group) {
+        var known = catalog.get().whole().group(group);
+        return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : GIVEN_MILLIS;
     }
 
     /// The deadline of a client that names no polling time is that time plus its request time-out, of which half is
@@ -82,7 +75,6 @@ public final class Receiving {
     }
 
     private void receive(Receive receive) {
-        sessions.receives(receive.call().caller(), receive.request());
         if (receive.request().getAutoRenew()) {
             renewals.asked(receive);
             waitThere(receive);

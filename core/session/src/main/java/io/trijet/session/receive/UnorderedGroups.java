@@ -54,8 +54,7 @@ public final class UnorderedGroups {
         var group = known.group(pair.group);
         return topic != null
                 && topic.isFifo()
-                && group != null
-                && !group.orderly()
+                && (group == null || !group.orderly())
                 && memberships.of(pair.group) != null;
     }
 
