@@ -76,7 +76,8 @@ final class ShardReplica implements Replication.Listener {
                         services.node().requests().parked()),
                 parts.handlers(),
                 guard,
-                this::isServing);
+                this::isServing,
+                parts.indexer()::position);
         views = new ViewPublisher(parts, this::isServing);
         // What a shard needs to know of topics is shown by the first shard.
         if (!context.isFirst()) catalog.listen(() -> context.lane().post(this::catalogChanged));

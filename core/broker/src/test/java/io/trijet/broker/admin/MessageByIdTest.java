@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.message.MessageId;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.BrokerMetric;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// A tool asks a follower for a message by its id.
+final class MessageByIdTest {
+    private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+    private final ConsumerWorld.Node follower = IntStream.range(0, 3)
+            .mapToObj(world::node)
+            .filter(node -> !node.leads())
+            .findFirst()
+            .orElseThrow();
+
+    MessageByIdTest() {
+        world.createTopic("T", 1);
+    }
+
+    /// Returns the physical offset as soon as the message is acknowledged.
+    private long send() {
+        var line = world.connect();
+        int sent = world.postSend(world.leader(), line, "T", 0, "new", "");
+        world.world.runUntil(() -> line.answer(sent).isPresent(), ConsumerWorld.SECOND);
+        return MessageId.parse(
+                        String.valueOf(line.answer(sent).orElseThrow().fields().get("msgId")))
+                .physicalOffset();
+    }
+
+    private Frame view(long physicalOffset) {
+        var fields = Fields.builder().add("offset", physicalOffset).build();
+        return world.ask(follower, world.connect(), RequestCode.VIEW_MESSAGE_BY_ID, fields);
+    }
+
+    @Test
+    void one_that_was_just_acknowledged_comes_from_the_leader() {
+        assertThat(ConsumerWorld.bodies(view(send()))).containsExactly("new");
+        assertThat(follower.count(BrokerMetric.REQUESTS_FORWARDED)).isEqualTo(1);
+    }
+
+    @Test
+    void one_that_the_follower_has_comes_from_its_own_log() {
+        long physicalOffset = send();
+        world.world.runFor(ConsumerWorld.SECOND);
+
+        assertThat(ConsumerWorld.bodies(view(physicalOffset))).containsExactly("new");
+        assertThat(follower.count(BrokerMetric.REQUESTS_FORWARDED)).isZero();
+    }
+
+    @Test
+    void one_beyond_the_leaders_log_does_not_exist() {
+        assertThat(view(send() + (1 << 20)).code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+    }
+}
