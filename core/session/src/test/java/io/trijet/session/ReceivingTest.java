@@ -174,7 +174,7 @@ final class ReceivingTest {
     }
 
     @Test
-    void a_group_that_receives_a_fifo_topic_without_order_is_warned_of_until_it_is_ordered() {
+    void a_group_that_receives_a_fifo_topic_without_order_is_warned_of_until_it_is_ordered_and_restarted() {
         sendInOrder(1, "a");
         client.withStream().receive();
         assertThat(cluster.node(1).service().warnings()).isEmpty();
@@ -186,6 +186,14 @@ final class ReceivingTest {
                 .asString()
                 .contains("workers", "orders", "--ordered");
         cluster.createGroup(GROUP, "{\"consumeMessageOrderly\":true}");
+        assertThat(cluster.node(1).service().warnings())
+                .singleElement()
+                .asString()
+                .contains("restart the consumers");
+
+        new TestClient(cluster, 1, "restarted").withStream();
+        client.terminate();
+        cluster.pass(Duration.ofSeconds(2));
         assertThat(cluster.node(1).service().warnings()).isEmpty();
     }
 

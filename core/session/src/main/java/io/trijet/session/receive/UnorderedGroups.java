@@ -2,11 +2,16 @@
 package io.trijet.session.receive;
 
 import io.trijet.grpc.wire.ReceiveMessageRequest;
+import io.trijet.protocol.body.ConsumeType;
 import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.client.SharedMemberships.Members;
 import io.trijet.shard.state.Catalog;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +27,9 @@ public final class UnorderedGroups {
 
     private final Supplier<Catalog> catalog;
     private final SharedMemberships memberships;
-    private volatile List<Pair> seen = List.of();
+
+    /// With the group's members at its last receive without order.
+    private volatile Map<Pair, Members> seen = Map.of();
 
     public UnorderedGroups(Supplier<Catalog> catalog, SharedMemberships memberships) {
         this.catalog = catalog;
@@ -33,18 +40,22 @@ public final class UnorderedGroups {
         var pair = new Pair(
                 request.getGroup().getName(),
                 request.getMessageQueue().getTopic().getName());
-        if (!isUnordered(pair) || seen.contains(pair)) return;
-        var left = seen.stream().filter(this::isUnordered).toList();
-        if (left.size() >= MAX_COUNT) return;
-        seen = Stream.concat(left.stream(), Stream.of(pair)).toList();
-        LOG.warn("{}", warning(pair));
+        var members = memberships.of(pair.group);
+        if (members == null || !isUnordered(pair) || members.equals(seen.get(pair))) return;
+        var left = new LinkedHashMap<>(seen);
+        left.entrySet().removeIf(each -> warning(each.getKey(), each.getValue()).isEmpty());
+        if (!left.containsKey(pair)) {
+            if (left.size() >= MAX_COUNT) return;
+            warning(pair, members).ifPresent(text -> LOG.warn("{}", text));
+        }
+        left.put(pair, members);
+        seen = left;
     }
 
-    /// For the pairs that were seen since the node started, and still have consumers and no order.
+    /// For the pairs that were seen since the node started, and still have consumers without order.
     public List<String> warnings() {
-        return seen.stream()
-                .filter(this::isUnordered)
-                .map(UnorderedGroups::warning)
+        return seen.entrySet().stream()
+                .flatMap(each -> warning(each.getKey(), each.getValue()).stream())
                 .toList();
     }
 
@@ -52,14 +63,24 @@ public final class UnorderedGroups {
         var known = catalog.get().whole();
         var topic = known.topic(pair.topic);
         var group = known.group(pair.group);
-        return topic != null
-                && topic.isFifo()
-                && (group == null || !group.orderly())
-                && memberships.of(pair.group) != null;
+        return topic != null && topic.isFifo() && (group == null || !group.orderly());
     }
 
-    private static String warning(Pair pair) {
-        return "consumer group " + pair.group + " receives the FIFO topic " + pair.topic
-                + " without ordering: run 'trijet group create " + pair.group + " --ordered' and restart its consumers";
+    /// A push consumer decides at its start whether its listener runs concurrently.
+    private Optional<String> warning(Pair pair, Members before) {
+        var now = memberships.of(pair.group);
+        if (now == null) return Optional.empty();
+        var fault = "consumer group " + pair.group + " receives the FIFO topic " + pair.topic + " without ordering: ";
+        if (isUnordered(pair))
+            return Optional.of(
+                    fault + "run 'trijet group create " + pair.group + " --ordered' and restart its consumers");
+        var group = catalog.get().whole().group(pair.group);
+        boolean needsRestart = group != null
+                && group.orderly()
+                && before.first().type() == ConsumeType.CONSUME_PASSIVELY
+                && !Collections.disjoint(before.ids(), now.ids());
+        return needsRestart
+                ? Optional.of(fault + "restart the consumers that began before it was ordered")
+                : Optional.empty();
     }
 }
