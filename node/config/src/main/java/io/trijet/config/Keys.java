@@ -275,7 +275,7 @@ public final class Keys {
     public static final Key<LogFormat> LOG_FORMAT = key(
             "log-format", "text", "text or json; also applies to audit-file", text -> choice(LogFormat.class, text));
     public static final Key<OptionalInt> LOOPS =
-            key("loops", "auto", "event loops; auto: by processors, heap and broker names", LoopCount::parse);
+            key("loops", "auto", "event loops, 1 to 64; auto: by processors, heap and broker names", LoopCount::parse);
     public static final Key<Integer> LANE_LIMIT =
             key("lane-limit", "10000", "requests from other loops queued per broker name", Integer::valueOf);
 

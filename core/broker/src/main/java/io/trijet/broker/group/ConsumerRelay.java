@@ -129,7 +129,9 @@ public final class ConsumerRelay implements Feature {
 
     private void forward(ArrivedRequest request, NodeId node, Exchange exchange) {
         var silence = Response.reject(
-                ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer, or its node " + node + ", did not respond in time");
+                ResponseCode.CONSUME_MSG_TIMEOUT,
+                "the consumer, or its node " + node
+                        + ", did not respond in time; the request may still be carried out");
         var catcher = new InternalConnection(
                 request.remote(),
                 context.config().settings().protocol(),

@@ -19,6 +19,7 @@ import io.trijet.shard.config.Limit;
 import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.forward.OneWayRequests;
 import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
@@ -30,6 +31,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Processes the requests for this shard: handles them here, forwards them to the leader, or lets them wait
 /// for one.
@@ -58,6 +60,7 @@ public final class RequestProcessor {
     private final PendingRequestLimit handedOver =
             new PendingRequestLimit("handed-over", Integer.MAX_VALUE, MAX_HANDED_OVER_BYTES);
     private final BooleanSupplier isServing;
+    private final LongSupplier indexedEnd;
     private final Clock clock;
     private final Meter meter;
     private boolean isLeaving;
@@ -68,7 +71,9 @@ public final class RequestProcessor {
             Elsewhere elsewhere,
             RequestHandlers handlers,
             RequestGuard guard,
-            BooleanSupplier isServing) {
+            BooleanSupplier isServing,
+            LongSupplier indexedEnd) {
+        this.indexedEnd = indexedEnd;
         this.guard = guard;
         this.context = context;
         this.leadership = leadership;
@@ -142,7 +147,8 @@ public final class RequestProcessor {
     }
 
     private void route(ArrivedRequest request) {
-        boolean isForLeader = request.command().needsLeader() || !keepsMessages() || isChecked(request);
+        boolean isForLeader =
+                request.command().needsLeader() || !keepsMessages() || isChecked(request) || isAhead(request);
         boolean isAccepted = !isLeaving || OneWayRequests.isUnattended(request);
         if (isForLeader && isAccepted && !leadsAndServes()) serveElsewhere(adopted(request));
         else if (isServing.getAsBoolean() && keepsMessages()) serveHere(request);
@@ -154,6 +160,12 @@ public final class RequestProcessor {
         return request.content() instanceof Request.Pull pull
                 && leadership.checksConsumers()
                 && !pull.group().equals(Names.TOOLS_GROUP);
+    }
+
+    /// A follower cannot tell a message that it does not have yet from one that does not exist.
+    private boolean isAhead(ArrivedRequest request) {
+        return request.content() instanceof AdminRequest.ViewMessage view
+                && MessageWriter.position(view.physicalOffset()) >= indexedEnd.getAsLong();
     }
 
     private ArrivedRequest adopted(ArrivedRequest request) {
