@@ -43,7 +43,13 @@ final class ArchiveFixture implements KeptArchive.Listener {
     }
 
     private KeptArchive archive() {
-        return new KeptArchive(replica.fixture.context(), Optional.of(storage), replica.log, replica.kept, this);
+        return new KeptArchive(
+                replica.fixture.context(),
+                Optional.of(storage),
+                replica.log,
+                replica.kept,
+                LogFixture.SEGMENT_BYTES,
+                this);
     }
 
     @Override

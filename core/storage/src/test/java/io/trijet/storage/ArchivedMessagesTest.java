@@ -5,6 +5,7 @@ import static io.trijet.storage.KeptFixture.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.storage.kept.ArchivedFile;
 import io.trijet.storage.record.ArchivedRecordException;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +44,17 @@ final class ArchivedMessagesTest {
         test.restart();
         assertThat(test.read(QUEUES.get(2))).isEqualTo(texts(2));
         assertThat(test.replica.fixture.failures).isEmpty();
+    }
+
+    @Test
+    void the_cache_of_small_files_is_not_much_larger_than_they_are() throws IOException {
+        test.archiveAll();
+        assertThat(test.read(QUEUES.get(0))).isEqualTo(texts(0));
+        long archivedBytes =
+                test.archived.values().stream().mapToLong(ArchivedFile::bytes).sum();
+        try (var cache = test.replica.fixture.shard().directory("kept").open("fetched")) {
+            assertThat(cache.size()).isBetween(1L, 2 * archivedBytes);
+        }
     }
 
     @Test

@@ -99,10 +99,15 @@ final class ShardAssembly {
         fitToLog(log, indexes, checkpoints);
         var kept = KeptMessages.open(files, MessageKeys::read);
         indexes.keys().continueInto(kept.keys());
-        var keeper = new MessageKeeper(
-                files, log, indexes.queues(), kept, settings.storage().segmentBytes(), ShardAssembly::stop);
+        long segmentBytes = settings.storage().segmentBytes();
+        var keeper = new MessageKeeper(files, log, indexes.queues(), kept, segmentBytes, ShardAssembly::stop);
         var archive = new KeptArchive(
-                files, context.environment().objects(), log, kept, new Archived(indexes.queues(), arrivals));
+                files,
+                context.environment().objects(),
+                log,
+                kept,
+                segmentBytes,
+                new Archived(indexes.queues(), arrivals));
         if (node.clock().remembersNothing())
             checkpoints
                     .latest()

@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// After an object could not be read, it is not requested again for a while, to avoid a tight retry loop.
 final class ArchiveBlockCache {
-    static final int BLOCK_BYTES = 1 << 20;
     /// The number of blocks to read ahead of the last requested one, since archives are usually read sequentially.
     static final int AHEAD = 4;
 
@@ -35,6 +34,7 @@ final class ArchiveBlockCache {
     static final String NAME = "fetched";
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveBlockCache.class);
+    private static final int MAX_BLOCK_BYTES = 1 << 20;
     private static final int MAX_BLOCKS = 256;
     private static final int MAX_UNDER_WAY = 8;
     private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
@@ -43,6 +43,7 @@ final class ArchiveBlockCache {
     private final ObjectStorage archive;
     private final CommitLog log;
     private final KeptMessages kept;
+    private final int blockBytes;
     private final Consumer<String> whenReported;
     /// Where each block is in the file, the one that was read last at the end.
     private final Map<Block, Integer> places = new LinkedHashMap<>(16, 0.75f, true);
@@ -72,11 +73,14 @@ final class ArchiveBlockCache {
             ObjectStorage archive,
             CommitLog log,
             KeptMessages kept,
+            long segmentBytes,
             Consumer<String> whenReported) {
         this.context = context;
         this.archive = archive;
         this.log = log;
         this.kept = kept;
+        // Archived files are at most about as large as a segment, and each takes at least one block of the cache.
+        this.blockBytes = (int) Math.min(MAX_BLOCK_BYTES, segmentBytes / 4);
         this.whenReported = whenReported;
     }
 
@@ -91,11 +95,11 @@ final class ArchiveBlockCache {
 
     /// The bytes, if all are here. Whatever is not, and what comes next, is fetched.
     Optional<MemorySegment> read(Wanted wanted) throws IOException {
-        long first = wanted.position / BLOCK_BYTES;
-        long last = (wanted.position + wanted.bytes - 1) / BLOCK_BYTES;
+        long first = wanted.position / blockBytes;
+        long last = (wanted.position + wanted.bytes - 1) / blockBytes;
         boolean isHere = true;
         for (long number = first; number <= last; number++) isHere &= fetch(wanted, number);
-        for (long number = last + 1; number <= last + AHEAD && number * BLOCK_BYTES < wanted.end; number++)
+        for (long number = last + 1; number <= last + AHEAD && number * blockBytes < wanted.end; number++)
             fetch(wanted, number);
         return isHere ? Optional.of(copy(wanted)) : Optional.empty();
     }
@@ -106,11 +110,11 @@ final class ArchiveBlockCache {
         var bytes = MemorySegment.ofArray(new byte[Math.toIntExact(wanted.bytes)]);
         for (long at = 0; at < wanted.bytes; ) {
             long position = wanted.position + at;
-            long inBlock = position % BLOCK_BYTES;
-            long size = Math.min(wanted.bytes - at, BLOCK_BYTES - inBlock);
-            var place = places.get(new Block(wanted.object, position / BLOCK_BYTES));
+            long inBlock = position % blockBytes;
+            long size = Math.min(wanted.bytes - at, blockBytes - inBlock);
+            var place = places.get(new Block(wanted.object, position / blockBytes));
             if (place == null) throw new IOException("a block was evicted");
-            source.read((long) place * BLOCK_BYTES + inBlock, bytes.asSlice(at, size));
+            source.read((long) place * blockBytes + inBlock, bytes.asSlice(at, size));
             at += size;
         }
         return bytes;
@@ -126,8 +130,8 @@ final class ArchiveBlockCache {
             return false;
         }
         underWay.add(block);
-        long position = number * BLOCK_BYTES;
-        int bytes = (int) Math.min(BLOCK_BYTES, wanted.end - position);
+        long position = number * blockBytes;
+        int bytes = (int) Math.min(blockBytes, wanted.end - position);
         archive.get(wanted.object, position, bytes, context.lane(), new ObjectStorage.Answer<>() {
             @Override
             public void came(MemorySegment result) {
@@ -163,7 +167,7 @@ final class ArchiveBlockCache {
             }
             var target = file;
             if (target == null) file = target = kept.disk().create(NAME, 0);
-            target.write((long) place * BLOCK_BYTES, bytes);
+            target.write((long) place * blockBytes, bytes);
             places.put(block, place);
             context.meter().add(StorageMetric.ARCHIVE_BYTES_FETCHED, bytes.byteSize());
             whenReported.accept(block.object);
@@ -176,7 +180,7 @@ final class ArchiveBlockCache {
     /// Room for one block; -1 if there is none.
     private int place() throws IOException {
         if (!free.isEmpty()) return free.removeFirst();
-        boolean mayGrow = placeCount < MAX_BLOCKS && log.hasSpare(BLOCK_BYTES);
+        boolean mayGrow = placeCount < MAX_BLOCKS && log.hasSpare(blockBytes);
         if (mayGrow) return placeCount++;
         var oldest = places.entrySet().iterator();
         if (!oldest.hasNext()) return -1;

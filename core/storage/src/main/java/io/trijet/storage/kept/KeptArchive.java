@@ -81,6 +81,7 @@ public final class KeptArchive implements ArchivedRecords {
             Optional<ObjectStorage> archive,
             CommitLog log,
             KeptMessages kept,
+            long segmentBytes,
             Listener listener) {
         this.context = context;
         this.archive = archive;
@@ -88,7 +89,8 @@ public final class KeptArchive implements ArchivedRecords {
         this.kept = kept;
         this.listener = listener;
         restUntilNanos = context.clock().nanos();
-        blocks = archive.map(storage -> new ArchiveBlockCache(context, storage, log, kept, this::reported));
+        blocks = archive.map(
+                storage -> new ArchiveBlockCache(context, storage, log, kept, segmentBytes, this::reported));
         kept.continueInto(this, archive.isPresent());
     }
 
