@@ -26,6 +26,7 @@ import io.trijet.protocol.message.RecallHandle;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
+import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What becomes of the calls of version 5 producers, at a leader and at the nodes that forward to it.
@@ -183,6 +185,27 @@ final class SendingTest {
                 .singleElement()
                 .satisfies(
                         message -> assertThat(message.getUserPropertiesMap()).doesNotContainKey(PropertyNames.SENDER));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void checks_count_only_while_the_sender_is_connected(boolean hasStream, long givenUp) {
+        var settings =
+                Settings.newBuilder().setPublishing(Publishing.newBuilder().addTopics(named(TOPIC)));
+        var withoutChecker = new TestClient(cluster, 0, "other");
+        var checked = withoutChecker.stream(settings);
+        var sender = new TestClient(cluster, 2, "client");
+        if (hasStream) sender.stream(settings);
+        client.send(TOPIC, system -> system.setMessageType(MessageType.TRANSACTION));
+
+        for (int minute = 0; minute < 9; minute++) {
+            cluster.pass(Duration.ofMinutes(1));
+            withoutChecker.stream(settings);
+            if (hasStream) sender.stream(settings);
+        }
+
+        assertThat(checks(checked)).as("another instance may know the outcome").isNotEmpty();
+        assertThat(cluster.count(BrokerMetric.TRANSACTIONS_UNDECIDED)).isEqualTo(givenUp);
     }
 
     @Test

@@ -67,7 +67,12 @@ public final class ProducerChecks implements Feature {
     public void everySecond() {
         var groups = new HashSet<>(registry.producerGroups());
         groups.addAll(far.producerGroups());
-        queries.connected(groups);
+        var ids = new HashSet<String>();
+        for (var entry : registry.registered())
+            if (!entry.client().producerGroups().isEmpty())
+                ids.add(entry.client().id());
+        far.producerIds().forEach(ids::add);
+        queries.connected(groups, ids);
     }
 
     private void ask(StoredMessage half) {

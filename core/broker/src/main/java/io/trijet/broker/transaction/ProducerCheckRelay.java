@@ -13,6 +13,7 @@ public final class ProducerCheckRelay {
     private final Lane lane;
     private volatile Consumer<StoredMessage> listener = _ -> {};
     private volatile Set<String> connectedGroups = Set.of();
+    private volatile Set<String> connectedIds = Set.of();
 
     public ProducerCheckRelay(Lane lane) {
         this.lane = lane;
@@ -23,14 +24,18 @@ public final class ProducerCheckRelay {
         listener = newListener;
     }
 
-    /// Publishes the producer groups that have a member at any node.
-    public void connected(Set<String> groups) {
-        connectedGroups = Set.copyOf(groups);
+    /// Publishes the producer groups that have a member at any node, and the client ids of those members. The sets are
+    /// not changed afterwards.
+    public void connected(Set<String> groups, Set<String> ids) {
+        connectedGroups = groups;
+        connectedIds = ids;
     }
 
-    /// Whether a producer of the half message's group was connected a moment ago.
+    /// Whether a producer that can answer for the half message was connected a moment ago. For a version 5 client that
+    /// is only known of its sender: its group is all producers of its topic, and the others may have no checker.
     boolean hasProducer(StoredMessage half) {
-        return connectedGroups.contains(groupOf(half));
+        var sender = half.properties().get(PropertyNames.SENDER);
+        return connectedGroups.contains(groupOf(half)) && (sender.isEmpty() || connectedIds.contains(sender.get()));
     }
 
     public static String groupOf(StoredMessage half) {

@@ -18,7 +18,7 @@ import java.util.Iterator;
 ///
 /// Owned by the shard's lane. Runs only on the leader, once a second, in small steps. The number of checks is in the
 /// log, so the next leader continues the count. For a limited time, a check does not count if no producer is connected
-/// to receive it.
+/// that is known to answer it.
 final class TransactionChecker implements Feature {
     private static final int STEP_LOOKED_AT = 1000;
     private static final int STEP_READ = 20;

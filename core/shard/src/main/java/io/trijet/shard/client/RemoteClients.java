@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Clients registered on other nodes, by node and by the name of their connection there.
@@ -60,6 +61,13 @@ public final class RemoteClients {
     /// Producer groups that have a member on another node.
     public Set<String> producerGroups() {
         return Collections.unmodifiableSet(producers.keySet());
+    }
+
+    /// The client ids of their members, some more than once.
+    public Stream<String> producerIds() {
+        return producers.values().stream()
+                .flatMap(places -> places.values().stream())
+                .map(Client::id);
     }
 
     /// The nodes at which producers of the group with such a client id are connected.

@@ -23,7 +23,7 @@ public record TransactionLimits(Duration timeout, Duration checkInterval, int ma
         return new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(30), 15);
     }
 
-    /// The age up to which a half message waits for a producer: checks do not count while none is connected. It is
+    /// The age up to which a half message waits for its producer: checks do not count while that is away. It is
     /// limited because an undecided half message keeps the log from being deleted.
     public Duration producerWait() {
         var wait = checkInterval.multipliedBy((long) maxChecks * WAIT_FACTOR);
