@@ -3,15 +3,22 @@ package io.trijet.session.call;
 
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
+import java.time.Instant;
 
 /// Converts the timestamps and durations of gRPC messages to and from milliseconds. Pure.
 public final class Times {
     private static final int MILLIS = 1000;
     private static final int NANOS_PER_MILLI = 1_000_000;
+    private static final long MIN_MILLIS = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
+    private static final long MAX_MILLIS =
+            Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
     private Times() {}
 
-    public static Timestamp point(long millis) {
+    /// Limited to the years 1 to 9999: a client rejects a whole response that has another time, and remoting producers
+    /// can store any.
+    public static Timestamp point(long wantedMillis) {
+        long millis = Math.clamp(wantedMillis, MIN_MILLIS, MAX_MILLIS);
         return Timestamp.newBuilder()
                 .setSeconds(Math.floorDiv(millis, MILLIS))
                 .setNanos(Math.floorMod(millis, MILLIS) * NANOS_PER_MILLI)

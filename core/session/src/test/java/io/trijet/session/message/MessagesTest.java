@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MessagesTest {
     private static final String ID = "0102FC0000000146390B3AE32E00000000";
@@ -78,6 +80,15 @@ final class MessagesTest {
         var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, "soon"));
         var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor());
         assertThat(message.getSystemProperties().hasDeliveryTimestamp()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1800000000000000, 253402300799", "-9223372036854775808, -62135596800", "1800000000000, 1800000000"})
+    void a_time_stays_within_what_clients_can_read(String millis, long seconds) {
+        var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, millis));
+        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new BodyDecompressor());
+        assertThat(message.getSystemProperties().getDeliveryTimestamp().getSeconds())
+                .isEqualTo(seconds);
     }
 
     @Test
