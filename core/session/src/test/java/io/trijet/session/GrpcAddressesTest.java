@@ -83,6 +83,18 @@ final class GrpcAddressesTest {
     }
 
     @Test
+    void a_node_that_restarts_without_its_port_leaves_the_routes_after_a_while() {
+        cluster.node(0).broker().finishUpgrade(_ -> {});
+        cluster.pass(Duration.ofSeconds(15));
+        cluster.restartWithoutPort(2);
+
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(advertised()).containsExactly(address(1), address(0), address(2));
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(advertised()).containsExactly(address(1), address(0));
+    }
+
+    @Test
     void an_entry_that_is_no_address_is_skipped_and_deleted() {
         store("n3", "none");
 

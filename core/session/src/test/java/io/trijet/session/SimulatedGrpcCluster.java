@@ -135,6 +135,14 @@ final class SimulatedGrpcCluster {
         });
     }
 
+    /// Its `Node` stays that of the earlier process.
+    void restartWithoutPort(int number) {
+        var node = node(number);
+        node.machine.kill();
+        var environment = node.machine.start();
+        onLane(node.machine, () -> new BrokerNode(node.broker.config(), environment).start());
+    }
+
     /// On every broker name. `attributes` as `mqadmin` writes them.
     void createTopic(String name, int queues, String attributes) {
         var topic = Fields.builder()

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Advertises to the other members the client addresses of this node's shards and gRPC port, and receives theirs.
@@ -29,6 +30,8 @@ public final class AddressExchange implements Feature {
 
     private static final long AGAIN_NANOS = 500_000_000L;
     private static final int MAX_REQUESTS = 10;
+    /// A member that starts, or learns that the upgrade is finished, reports its gRPC port within this time.
+    private static final long PORT_NANOS = 10_000_000_000L;
 
     private final ShardContext context;
     private final ClientAddresses addresses;
@@ -39,6 +42,8 @@ public final class AddressExchange implements Feature {
     private final Map<NodeId, Integer> asked = new HashMap<>();
     private final Set<NodeId> connected = new TreeSet<>();
 
+    /// Since when a member reports no gRPC port.
+    private final Map<NodeId, Long> portlessNanos = new TreeMap<>();
     /// The gRPC address in this node's messages.
     private Optional<Address> advertised = Optional.empty();
 
@@ -64,15 +69,27 @@ public final class AddressExchange implements Feature {
     /// The port opens after the node has started, and members of earlier versions could not read its address.
     @Override
     public void everySecond() {
+        forgetClosedPorts();
         var own = grpc.own().filter(_ -> level.current() >= FeatureLevel.SESSIONS);
         if (own.equals(advertised)) return;
         advertised = own;
         connected.forEach(this::askAnew);
     }
 
+    /// Not at once: clients open new connections whenever the addresses in a route change.
+    private void forgetClosedPorts() {
+        long now = context.clock().nanos();
+        if (level.current() < FeatureLevel.SESSIONS) portlessNanos.replaceAll((_, _) -> now);
+        portlessNanos.forEach((member, since) -> {
+            if (now - since >= PORT_NANOS) grpc.forget(member);
+        });
+    }
+
     private void askAnew(NodeId member) {
         boolean isAsked = asked.put(member, 0) != null;
-        if (!isAsked) ask(member);
+        // The response to a request that is under way ends the repetition.
+        if (isAsked) send(member, true);
+        else ask(member);
     }
 
     private void ask(NodeId member) {
@@ -105,7 +122,12 @@ public final class AddressExchange implements Feature {
             }
             asked.remove(from);
             addresses.report(from, news.get().addresses());
-            news.get().grpc().ifPresent(address -> grpc.report(from, address));
+            var port = news.get().grpc();
+            if (port.isEmpty()) portlessNanos.putIfAbsent(from, context.clock().nanos());
+            else {
+                portlessNanos.remove(from);
+                grpc.report(from, port.get());
+            }
             if (news.get().isRequest()) send(from, false);
         }
 

@@ -34,6 +34,10 @@ public final class GrpcAddresses {
         reported.put(member, address);
     }
 
+    public void forget(NodeId member) {
+        reported.remove(member);
+    }
+
     /// Clients come through a load balancer, whose port for them no node knows.
     public boolean isBalanced() {
         return config.publicAddress().isPresent();
