@@ -2,6 +2,7 @@
 package io.trijet.session;
 
 import com.google.protobuf.Message;
+import io.trijet.broker.group.NewGroupRule;
 import io.trijet.broker.node.NodeParts;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.reflection.ServerReflectionRequest;
@@ -20,6 +21,7 @@ import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.Status;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.access.RequiredAccess;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.CallListener;
@@ -93,15 +95,15 @@ public final class MessagingService implements CallService {
         routes = new Routes(lane, broker, types, limits, node.routes().grpc());
         renewals = new Renewals(
                 lane, broker, node.clients().memberships(), node.environment().meter());
-        sessions =
-                new Sessions(lane, broker, new SettingsRules(limits.bodyBytes(), delays), catalog, renewals::expired);
-        producing = new Producing(
+        var level = node.cluster().level();
+        sessions = new Sessions(
                 lane,
                 broker,
-                routes,
-                types,
-                new MessageRules(limits, delays),
-                node.cluster().level());
+                new SettingsRules(limits.bodyBytes(), delays),
+                catalog,
+                () -> level.current() >= FeatureLevel.SESSIONS && NewGroupRule.mayCreate(config, catalog.get(), 1),
+                renewals::expired);
+        producing = new Producing(lane, broker, routes, types, new MessageRules(limits, delays), level);
         recalling = new Recalling(broker);
         receiving = new Receiving(lane, broker, sessions, renewals, catalog);
         consuming = new Consuming(broker, renewals);
@@ -178,7 +180,7 @@ public final class MessagingService implements CallService {
 
     private void receive(ReceiveMessageRequest request, Call call) {
         sessions.receives(
-                call.caller(),
+                call,
                 request,
                 () -> call.guard(() -> {
                     if (call.isOver()) return;

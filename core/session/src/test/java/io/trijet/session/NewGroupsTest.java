@@ -8,6 +8,8 @@ import static io.trijet.session.TestClient.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.grpc.wire.ClientType;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -15,6 +17,8 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.config.BrokerLimits;
+import io.trijet.shard.config.Limit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +78,57 @@ final class NewGroupsTest {
         assertThat(shown(client.receive(receivingSimply(FIFO).setBatchSize(1)))).containsExactly("0/1");
 
         assertThat(client.receive(receivingSimply(FIFO))).isEmpty();
+        assertThat(isOrdered(cluster)).contains(true);
+    }
+
+    @Test
+    void its_consumer_does_not_start_before_the_group_is_stored() throws IOException {
+        var cluster = withFifoTopic(new SimulatedGrpcCluster());
+        cluster.node(0).machine().pause();
+        cluster.node(2).machine().pause();
+        cluster.pass(Duration.ofSeconds(3));
+        var client = new TestClient(cluster, 1, "first");
+        var settings = TelemetryCommand.newBuilder().setSettings(TestClient.subscriber(ClientType.PUSH_CONSUMER, FIFO));
+
+        var stream = client.begin(settings.build(), Duration.ofDays(365));
+        var receive = client.begin(receivingSimply(FIFO).build(), TestClient.TIMEOUT);
+        cluster.pass(Duration.ofSeconds(70));
+
+        assertThat(receive.received(ReceiveMessageResponse.class))
+                .singleElement()
+                .satisfies(part -> assertThat(part.getStatus().getCode()).isEqualTo(Code.PROXY_TIMEOUT));
+        assertThat(stream.received(TelemetryCommand.class)).isEmpty();
+        cluster.node(0).machine().resume();
+        cluster.node(2).machine().resume();
+        cluster.await(() -> !stream.received(TelemetryCommand.class).isEmpty());
+        assertThat(stream.received(TelemetryCommand.class))
+                .singleElement()
+                .matches(command -> command.getSettings().getSubscription().getFifo());
+    }
+
+    @Test
+    void a_consumer_does_not_wait_for_a_group_that_the_limit_leaves_no_room_for() throws IOException {
+        var limits = BrokerLimits.defaults().with(Limit.MAX_SUBSCRIPTION_GROUPS, 1);
+        var cluster = new SimulatedGrpcCluster(List.of(BROKER), FeatureLevel.NEWEST, usual -> usual.with(limits));
+        cluster.pass(Duration.ofSeconds(5));
+        withFifoTopic(cluster).createGroup("only", "{}");
+
+        assertThat(start(cluster, 1, FIFO)).isFalse();
+        assertThat(isOrdered(cluster)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void two_first_receives_at_once_both_keep_the_order(int node) throws IOException {
+        var cluster = withFifoTopic(new SimulatedGrpcCluster());
+        var client = new TestClient(cluster, node, "first");
+        for (int i = 0; i < 2; i++) client.send(FIFO, system -> system.setMessageGroup("a"));
+        var request = receivingSimply(FIFO).setBatchSize(1).build();
+
+        var calls = List.of(client.begin(request, TestClient.TIMEOUT), client.begin(request, TestClient.TIMEOUT));
+
+        assertThat(calls.stream().flatMap(call -> shown(client.messages(call)).stream()))
+                .containsExactly("0/1");
         assertThat(isOrdered(cluster)).contains(true);
     }
 

@@ -4,9 +4,11 @@ package io.trijet.broker.group;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.Catalog;
 
-/// Decides the settings of a group that its first version 5 consumer creates. Pure.
+/// Decides whether a consumer creates its group, and with which settings a version 5 consumer does. Pure.
 ///
 /// Such a client cannot ask for order; it learns it from its group. So a group that subscribes only to FIFO topics is
 /// ordered. One that also has other topics is not, because order would hold those up behind every failed message.
@@ -22,6 +24,13 @@ public final class NewGroupRule {
                 && consumer.subscriptions().stream()
                         .map(subscription -> whole.topic(subscription.topic()))
                         .allMatch(topic -> topic != null && topic.isFifo());
+    }
+
+    /// Whether consumers may create so many groups, each with its retry topic.
+    public static boolean mayCreate(NodeConfig config, Catalog catalog, int count) {
+        return config.settings().creation().groups()
+                && catalog.groupCount() + count <= config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)
+                && catalog.topicCount() + count <= config.limits().count(Limit.MAX_TOPICS);
     }
 
     static GroupConfig settings(String group, boolean isOrdered) {

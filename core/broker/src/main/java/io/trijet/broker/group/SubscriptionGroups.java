@@ -121,7 +121,7 @@ public final class SubscriptionGroups {
             if (!isEverywhere)
                 missing.add(catalog.get().everywhere(config.shards(), NewGroupRule.settings(name, isOrdered(group))));
         }
-        return missing.isEmpty() || (mayCreate() && hasRoomFor(missing.size())) ? missing : List.of();
+        return missing.isEmpty() || NewGroupRule.mayCreate(config, catalog.get(), missing.size()) ? missing : List.of();
     }
 
     /// A group that is in use keeps its order, because becoming ordered redelivers acknowledged messages. Earlier
@@ -150,11 +150,6 @@ public final class SubscriptionGroups {
                 .filter(name -> !hasRetryTopic(name))
                 .count();
         return topics.createdCount() + missing <= config.limits().count(Limit.MAX_TOPICS);
-    }
-
-    private boolean hasRoomFor(int count) {
-        return catalog.get().groupCount() + count <= config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)
-                && topics.createdCount() + count <= config.limits().count(Limit.MAX_TOPICS);
     }
 
     private boolean hasRetryTopic(String group) {

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -39,9 +40,6 @@ public final class Sessions {
     /// A client whose heartbeats go to another node is registered again by its first call after this time.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /// Together they outlast an election, and leave half of a client's usual timeout.
-    private static final int GROUP_LOOKS = 15;
-
     private static final long GROUP_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final String LITE = "lite consumers are not supported: use a push consumer or a simple consumer";
@@ -50,19 +48,23 @@ public final class Sessions {
     private final BrokerRequests broker;
     private final SettingsRules rules;
     private final Supplier<Catalog> catalog;
+    private final BooleanSupplier ordersNewGroups;
     private final Consumer<ClientKey> whenExpired;
     private final Map<ClientKey, Session> byClient = new LinkedHashMap<>();
 
+    /// `ordersNewGroups`: whether a consumer can create its group, and `NewGroupRule` decides on its order.
     public Sessions(
             SessionLane lane,
             BrokerRequests broker,
             SettingsRules rules,
             Supplier<Catalog> catalog,
+            BooleanSupplier ordersNewGroups,
             Consumer<ClientKey> whenExpired) {
         this.lane = lane;
         this.broker = broker;
         this.rules = rules;
         this.catalog = catalog;
+        this.ordersNewGroups = ordersNewGroups;
         this.whenExpired = whenExpired;
     }
 
@@ -97,13 +99,16 @@ public final class Sessions {
         var stream = session.attach(call, wanted);
         registerAndAwaitGroup(
                 session,
-                call.caller(),
-                GROUP_LOOKS,
+                call,
                 result -> call.guard(() -> {
                     if (result.code() == ResponseCode.SUCCESS) sendSettings(stream);
-                    else call.reject(Statuses.of(BrokerRequests.isTransient(result) ? new Result.Unknown("") : result));
+                    else call.reject(status(result));
                     call.readNext();
                 }));
+    }
+
+    private static Status status(Result rejection) {
+        return Statuses.of(BrokerRequests.isTransient(rejection) ? new Result.Unknown("") : rejection);
     }
 
     /// Unless the client has these already.
@@ -165,7 +170,8 @@ public final class Sessions {
 
     /// A consumer asks for messages, which `then` looks for. Its settings may name that topic only minutes later, and
     /// until then the group's lag would leave it out.
-    public void receives(Caller caller, ReceiveMessageRequest request, Runnable then) {
+    public void receives(Call call, ReceiveMessageRequest request, Runnable then) {
+        var caller = call.caller();
         var type = request.getAutoRenew() ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER;
         var topic = request.getMessageQueue().getTopic();
         if (catalog.get().whole().topic(topic.getName()) == null) {
@@ -174,7 +180,11 @@ public final class Sessions {
         }
         var session = join(caller, () -> ClientHeartbeats.of(caller.clientId(), type, request.getGroup()));
         boolean isNews = session.subscribe(request);
-        if (isNews && awaitsGroup(session)) registerAndAwaitGroup(session, caller, GROUP_LOOKS, _ -> then.run());
+        if (awaitsGroup(session))
+            registerAndAwaitGroup(session, call, result -> {
+                if (result.code() == ResponseCode.SUCCESS) then.run();
+                else call.guard(() -> call.reject(status(result)));
+            });
         else {
             if (isNews) register(session, caller, _ -> {});
             then.run();
@@ -215,22 +225,26 @@ public final class Sessions {
     }
 
     /// A consumer of FIFO topics must not begin before its new group has reached this node, or it would begin without
-    /// order. The wait is short, because the group may never be created.
-    private void registerAndAwaitGroup(Session session, Caller caller, int looksLeft, Consumer<Result> then) {
-        register(session, caller, result -> {
-            if (result.code() != ResponseCode.SUCCESS || looksLeft == 0 || !awaitsGroup(session)) then.accept(result);
+    /// order. A receive waits until its deadline. A stream keeps waiting: some clients would not reopen it.
+    private void registerAndAwaitGroup(Session session, Call call, Consumer<Result> then) {
+        register(session, call.caller(), result -> {
+            if (result.code() != ResponseCode.SUCCESS || !awaitsGroup(session)) then.accept(result);
             else
                 lane.after(GROUP_LOOK_NANOS, () -> {
-                    if (session.hasEnded()) then.accept(new Result.Unknown("the session has ended"));
-                    else registerAndAwaitGroup(session, caller, looksLeft - 1, then);
+                    boolean isLate = !call.method().isStream() && call.leftNanos() < GROUP_LOOK_NANOS;
+                    if (isLate || call.isOver() || session.hasEnded())
+                        then.accept(new Result.Unknown("the new group is not stored yet"));
+                    else registerAndAwaitGroup(session, call, then);
                 });
         });
     }
 
     private boolean awaitsGroup(Session session) {
         var known = catalog.get();
-        return session.memberships().stream()
-                .anyMatch(each -> known.whole().group(each.group()) == null && NewGroupRule.wantsOrder(known, each));
+        for (var each : session.memberships())
+            if (known.whole().group(each.group()) == null && NewGroupRule.wantsOrder(known, each))
+                return ordersNewGroups.getAsBoolean();
+        return false;
     }
 
     /// Its streams stay open: a client that was only frozen might not reopen them for minutes.
