@@ -109,6 +109,26 @@ final class ToolRequestsTest {
         assertThat(body(asked).requiredText("jstack")).isEqualTo("main waits");
     }
 
+    @Test
+    void a_failure_to_print_stack_traces_is_an_error() {
+        var asked = askStatus(1, "client", true);
+        var response = stacks(nextCommand().getPrintThreadStackTraceCommand().getNonce(), "");
+        stream.request(response.toBuilder()
+                .setStatus(Statuses.of(Code.FAILED_TO_CONSUME_MESSAGE, ""))
+                .build());
+
+        assertThat(asked.get().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+    }
+
+    @Test
+    void a_query_for_the_offsets_that_clients_hold_leaves_it_out_without_asking_it() {
+        var fields = Fields.of("group", GROUP, "topic", TOPIC);
+        var asked = cluster.begin(1, RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS, fields, Response.NO_BODY);
+
+        assertThat(body(asked).toString()).doesNotContain("client");
+        assertThat(stream.received(TelemetryCommand.class)).hasSize(1);
+    }
+
     @ParameterizedTest
     @CsvSource({"0, OK, CR_SUCCESS", "1, OK, CR_SUCCESS", "2, FAILED_TO_CONSUME_MESSAGE, CR_LATER"})
     void a_message_is_resent_to_its_listener_and_stays_unconsumed_in_the_group(int node, Code code, String result) {

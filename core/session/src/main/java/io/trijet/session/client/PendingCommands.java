@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.session.call.Call;
@@ -58,12 +59,10 @@ final class PendingCommands {
             default -> stacks.getNonce();
         };
         var code = response.getStatus().getCode();
-        Reply reply = switch (code) {
-            case OK -> new Reply.Done(stacks.getThreadStackTrace());
-            case FAILED_TO_CONSUME_MESSAGE -> new Reply.NotConsumed();
-            default -> new Reply.Rejected(ResponseCode.SYSTEM_ERROR, "the consumer has responded with " + code);
-        };
-        reply(nonce, reply);
+        if (code == Code.OK) reply(nonce, new Reply.Done(stacks.getThreadStackTrace()));
+        else if (code == Code.FAILED_TO_CONSUME_MESSAGE && !response.hasThreadStackTrace())
+            reply(nonce, new Reply.NotConsumed());
+        else reply(nonce, new Reply.Rejected(ResponseCode.SYSTEM_ERROR, "the consumer has responded with " + code));
     }
 
     private void reply(String nonce, Reply reply) {
