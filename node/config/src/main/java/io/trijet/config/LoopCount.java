@@ -15,9 +15,12 @@ final class LoopCount {
 
     /// Empty for `auto`.
     static OptionalInt parse(String text) {
-        return text.toLowerCase(Locale.ROOT).equals("auto")
-                ? OptionalInt.empty()
-                : OptionalInt.of(Integer.parseInt(text));
+        if (text.toLowerCase(Locale.ROOT).equals("auto")) return OptionalInt.empty();
+        try {
+            return OptionalInt.of(Integer.parseInt(text));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("expected a number or auto", e);
+        }
     }
 
     static int of(int shardCount, int processors, long heapBytes) {

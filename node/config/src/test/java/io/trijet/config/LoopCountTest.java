@@ -2,7 +2,9 @@
 package io.trijet.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +23,10 @@ final class LoopCountTest {
     })
     void the_scarcest_of_broker_names_processors_and_heap_decides(int shards, int processors, long heap, int loops) {
         assertThat(LoopCount.of(shards, processors, heap << 20)).isEqualTo(loops);
+    }
+
+    @Test
+    void a_malformed_value_is_told_what_is_allowed() {
+        assertThatThrownBy(() -> LoopCount.parse("many")).hasMessage("expected a number or auto");
     }
 }
