@@ -7,6 +7,7 @@ import io.trijet.grpc.wire.AckMessageResultEntry;
 import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueRequest;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
@@ -119,6 +120,10 @@ final class GrpcConsumer {
 
     /// Repeats the call until its handle is accepted or spent, as a push consumer does.
     void acknowledge(List<Message> messages, Consumer<List<Message>> whenAccepted) {
+        acknowledge(messages, whenAccepted, _ -> {});
+    }
+
+    void acknowledge(List<Message> messages, Consumer<List<Message>> whenAccepted, Consumer<Message> whenSpent) {
         var request =
                 AckMessageRequest.newBuilder().setGroup(named(source.group)).setTopic(named(source.topic));
         for (var message : messages)
@@ -133,10 +138,22 @@ final class GrpcConsumer {
             for (int i = 0; i < messages.size(); i++) {
                 var code = i < entries.size() ? entries.get(i).getStatus().getCode() : Code.CODE_UNSPECIFIED;
                 if (code == Code.OK) accepted.add(messages.get(i));
-                else if (code != Code.INVALID_RECEIPT_HANDLE) open.add(messages.get(i));
+                else if (code == Code.INVALID_RECEIPT_HANDLE) whenSpent.accept(messages.get(i));
+                else open.add(messages.get(i));
             }
             whenAccepted.accept(accepted);
-            if (!open.isEmpty()) client.after(RunPlan.SECOND, () -> acknowledge(open, whenAccepted));
+            if (!open.isEmpty()) client.after(RunPlan.SECOND, () -> acknowledge(open, whenAccepted, whenSpent));
+        });
+    }
+
+    /// The listener has failed with the message for the last time. Repeats the call until it succeeds.
+    void deadLetter(Message message) {
+        var request = ForwardMessageToDeadLetterQueueRequest.newBuilder()
+                .setGroup(named(source.group))
+                .setTopic(named(source.topic))
+                .setReceiptHandle(message.getSystemProperties().getReceiptHandle());
+        client.call(request.build(), answer -> {
+            if (!answer.is(Code.OK)) client.after(RunPlan.SECOND, () -> deadLetter(message));
         });
     }
 

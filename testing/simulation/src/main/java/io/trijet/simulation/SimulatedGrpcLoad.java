@@ -9,36 +9,36 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.message.ReceiptHandle;
+import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.simulation.checker.GroupLedger;
 import io.trijet.simulation.checker.GroupLedger.Delivery;
 import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.ReplicaContents;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.SimulatedArchive;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The version 5 applications of a run with `Fault.VERSION_5`: two producers, and two consumers each in a push group, a
-/// simple group under a quota, and an ordered group. Listeners are fast, slow or failing. If the run has users,
-/// unauthorized clients also make calls.
+/// simple group under a quota, and an ordered group. One consumer may be killed and replaced. If the run has
+/// users, unauthorized clients also make calls.
 ///
-/// Each acknowledged message must be consumed by each group of its topic, and an ordered group must receive it in
-/// order.
+/// Each group must consume each acknowledged message of its topic, or find it among its dead letters after its consumer
+/// has given up on it. An ordered group must receive it in order.
 final class SimulatedGrpcLoad {
     static final String TOPIC = "v5-tasks";
 
     private static final String ORDERED_TOPIC = "v5-ledger";
     private static final List<NodeId> MACHINES = List.of(new NodeId("g0"), new NodeId("g1"));
     private static final long WITHIN_NANOS = 120 * RunPlan.SECOND;
-
-    /// Longer than a push consumer's first invisible time.
-    private static final long SLOW_NANOS = 30 * RunPlan.SECOND;
 
     private static final List<GrpcConsumer.Source> SOURCES = List.of(
             new GrpcConsumer.Source("v5-push", TOPIC, true),
@@ -50,6 +50,7 @@ final class SimulatedGrpcLoad {
     private final Consumer<String> violated;
     private final Map<GrpcConsumer.Source, GroupLedger> ledgers = new LinkedHashMap<>();
     private final List<GrpcClient> clients = new ArrayList<>();
+    private final List<GrpcWorker> workers = new ArrayList<>();
     private final boolean isPlanned;
     private Optional<GrpcPayments> payments = Optional.empty();
     private int sent;
@@ -78,28 +79,40 @@ final class SimulatedGrpcLoad {
     void start() {
         if (!isPlanned) return;
         create();
-        var consumers = new ArrayList<GrpcConsumer>();
         for (var machine : MACHINES) {
             for (var member : cluster.members()) {
                 cluster.network().quality(machine, member.id(), cluster.plan().clients());
                 cluster.network().quality(member.id(), machine, cluster.plan().clients());
             }
-            ledgers.forEach((source, ledger) -> consumers.add(new GrpcConsumer(
-                            client(machine, source.group()),
-                            source,
-                            (consumer, messages) -> consume(consumer, messages, source, ledger),
-                            violated)
-                    .start()));
+            for (var source : SOURCES) startWorker(machine, source, source.group());
         }
         demands.demand(
                 "version 5 consumers start",
                 WITHIN_NANOS,
-                () -> consumers.stream().allMatch(GrpcConsumer::hasStarted));
+                () -> workers.stream().allMatch(worker -> worker.consumer.hasStarted()));
+        replaceOneWorker();
         send(new GrpcProducer(client(MACHINES.getFirst(), "producer")));
         payments = Optional.of(new GrpcPayments(client(MACHINES.getLast(), "payer"), id -> owe(TOPIC, id)));
         payments.get().start(hasWrongClocks());
         if (SimulatedUsers.areIn(cluster.plan()))
             clients.addAll(UnauthorizedGrpcClients.start(cluster, MACHINES.getLast(), violated));
+    }
+
+    private void startWorker(NodeId machine, GrpcConsumer.Source source, String name) {
+        var ledger = Objects.requireNonNull(ledgers.get(source));
+        workers.add(new GrpcWorker(client(machine, name), source, ledger, this::inspect, violated));
+        workers.getLast().consumer.start();
+    }
+
+    /// In half of the runs, at some time during the faults.
+    private void replaceOneWorker() {
+        var chance = cluster.world().random("killed consumer");
+        if (chance.nextBoolean()) return;
+        int index = chance.nextInt(SOURCES.size());
+        cluster.world().after(chance.nextLong(cluster.plan().faultNanos() + 1), () -> {
+            workers.get(index).kill();
+            startWorker(MACHINES.getFirst(), SOURCES.get(index), "restarted");
+        });
     }
 
     private void create() {
@@ -112,6 +125,14 @@ final class SimulatedGrpcLoad {
                                 .build()));
         var setup = new TopicSetup(
                 client, List.of(TOPIC, ORDERED_TOPIC), plan.keeping().topicAttributes(), plan.queues(), groups);
+        var ofDeadLetters = new TopicSetup(
+                client,
+                SOURCES.stream()
+                        .map(source -> Names.deadLetterTopic(source.group()))
+                        .toList(),
+                plan.keeping().topicAttributes(),
+                1,
+                Stream.empty());
         var quota = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "3")), List.of());
         for (var machine : MACHINES)
             setup.add(new SimulatedClient.Ask(
@@ -127,7 +148,9 @@ final class SimulatedGrpcLoad {
                     GrpcClient.TIMEOUT_NANOS));
         if (SimulatedUsers.areIn(plan)) SimulatedUsers.creation().forEach(setup::add);
         setup.start();
-        demands.demand("what version 5 clients need is created", WITHIN_NANOS, setup::isDone);
+        ofDeadLetters.start();
+        demands.demand(
+                "what version 5 clients need is created", WITHIN_NANOS, () -> setup.isDone() && ofDeadLetters.isDone());
     }
 
     private GrpcClient client(NodeId machine, String name) {
@@ -168,35 +191,13 @@ final class SimulatedGrpcLoad {
                 system.getQueueOffset());
     }
 
-    private void consume(
-            GrpcConsumer consumer, List<Message> messages, GrpcConsumer.Source source, GroupLedger ledger) {
-        cluster.situations().met(Situation.VERSION_5_RECEIVED, messages.size());
-        ledger.delivered(messages.stream().map(SimulatedGrpcLoad::delivery).toList());
-        var chance = consumer.client.chance;
-        var quick = new ArrayList<Message>();
-        for (var message : messages) {
-            var id = message.getSystemProperties().getMessageId();
-            if (!message.getBody()
-                    .equals(GrpcProducer.message(source.topic(), id, _ -> {}).getBody()))
-                violated.accept(id + " has a different body than was sent");
-            if (payments.filter(payer -> payer.isWithheld(id)).isPresent())
-                violated.accept(id + " was delivered although it was recalled or not committed");
-            int habit = isFinishing ? -1 : chance.nextInt(20);
-            if (habit == 0) consumer.fail(message);
-            else if (habit == 1 && source.isPush())
-                consumer.client.after(
-                        chance.nextLong(SLOW_NANOS), () -> acknowledge(consumer, List.of(message), ledger));
-            else quick.add(message);
-        }
-        if (!quick.isEmpty()) acknowledge(consumer, quick, ledger);
-    }
-
-    private static void acknowledge(GrpcConsumer consumer, List<Message> messages, GroupLedger ledger) {
-        messages.forEach(message -> ledger.acknowledging(delivery(message)));
-        consumer.acknowledge(
-                messages,
-                accepted -> accepted.forEach(
-                        message -> ledger.acknowledged(delivery(message).id())));
+    private void inspect(Message message) {
+        var id = message.getSystemProperties().getMessageId();
+        var sentBody =
+                GrpcProducer.message(message.getTopic().getName(), id, _ -> {}).getBody();
+        if (!message.getBody().equals(sentBody)) violated.accept(id + " has a different body than was sent");
+        if (payments.filter(payer -> payer.isWithheld(id)).isPresent())
+            violated.accept(id + " was delivered although it was recalled or not committed");
     }
 
     private boolean hasWrongClocks() {
@@ -217,13 +218,34 @@ final class SimulatedGrpcLoad {
     void finish() {
         if (!isPlanned) return;
         isFinishing = true;
+        workers.forEach(GrpcWorker::finish);
         cluster.theArchive().ifPresent(SimulatedArchive::heal);
         demands.demand("the version 5 producer finishes", WITHIN_NANOS, () -> !isSending);
         if (!hasWrongClocks()) {
             new GrpcDrill(cluster, demands, violated).run();
+            ledgers.forEach(this::readDeadLetters);
             cluster.world().runUntil(() -> ledgers.values().stream().allMatch(GroupLedger::isDone), WITHIN_NANOS);
             ledgers.values().forEach(GroupLedger::checkDone);
         }
         clients.forEach(GrpcClient::kill);
+    }
+
+    private void readDeadLetters(GrpcConsumer.Source source, GroupLedger ledger) {
+        var reader = new SimulatedClient(cluster, new NodeId("dead letters of " + source.group()));
+        for (var shard : cluster.shards()) {
+            var queue = new QueueId(shard, Names.deadLetterTopic(source.group()), 0);
+            var found = new ReplicaContents(shard);
+            var outcome = new ArrayList<String>();
+            demands.demand(
+                    "the dead letters have a leader",
+                    WITHIN_NANOS,
+                    () -> cluster.leader(shard).isPresent());
+            new QueueReader(reader, cluster.leader(shard).orElseThrow(), queue, found, outcome::add).start();
+            demands.demand("the dead letters are read", WITHIN_NANOS, () -> !outcome.isEmpty());
+            if (!outcome.getFirst().isEmpty()) violated.accept(outcome.getFirst());
+            found.of(queue).forEach(letter -> ledger.deadLettered(letter.id()));
+            cluster.situations()
+                    .met(Situation.VERSION_5_DEAD_LETTERED, found.of(queue).size());
+        }
     }
 }

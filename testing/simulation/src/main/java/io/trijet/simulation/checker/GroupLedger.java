@@ -24,11 +24,16 @@ public final class GroupLedger {
     private final Map<QueueId, TreeSet<Long>> untouched = new HashMap<>();
 
     private final Set<Delivery> touched = new HashSet<>();
+    private final Set<String> givenUp = new HashSet<>();
 
     public GroupLedger(String group, boolean isOrdered, Consumer<String> violated) {
         this.group = group;
         this.isOrdered = isOrdered;
         this.violated = violated;
+    }
+
+    public boolean isOrdered() {
+        return isOrdered;
     }
 
     /// Its producer has had it acknowledged.
@@ -58,6 +63,19 @@ public final class GroupLedger {
         owed.remove(id);
     }
 
+    /// A consumer has failed with it, and asks for it to be dead-lettered. It is owed until it is found there.
+    public void givingUp(Delivery message) {
+        acknowledging(message);
+        givenUp.add(message.id);
+    }
+
+    /// It is in the group's dead-letter queue. No listener fails so often that the group's retries are used up.
+    public void deadLettered(String id) {
+        if (!givenUp.contains(id))
+            violated.accept(group + " has " + id + " as a dead letter that no consumer gave up on");
+        acknowledged(id);
+    }
+
     public boolean isDone() {
         return owed.isEmpty();
     }
@@ -65,7 +83,7 @@ public final class GroupLedger {
     /// Once the group has had time for all of it.
     public void checkDone() {
         if (!isDone())
-            violated.accept(group + " has not received and acknowledged "
+            violated.accept(group + " has neither acknowledged nor dead-lettered "
                     + owed.stream().limit(5).toList());
     }
 }
