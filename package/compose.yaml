@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Three nodes on one machine, to try out (docs/deploy.md, "Containers").
 # Applications run in the same network, with mq1:9876;mq2:9876;mq3:9876, those of version 5 (gRPC) with
-# mq1:8081;mq2:8081;mq3:8081.
+# mq1:8081;mq2:8081;mq3:8081 in Java. Other languages take one name (docs/clients.md): see compose.one-address.yaml.
 name: trijet
 
 x-node: &node

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # A cluster of three nodes. First: kubectl create secret generic trijet --from-literal=secret=$(openssl rand -hex 32)
 # Applications use trijet-0.trijet:9876;trijet-1.trijet:9876;trijet-2.trijet:9876, those of version 5 (gRPC) the same
-# hosts with port 8081.
+# hosts with port 8081 in Java. Other languages take one name (docs/clients.md), such as trijet:8081.
 # After a change: docs/deploy.md, "Kubernetes", replaces one pod after the other.
 apiVersion: v1
 kind: Service

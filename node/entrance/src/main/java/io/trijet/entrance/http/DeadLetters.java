@@ -25,7 +25,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// A redrive stores a copy in the group's retry topic, in the same log. Only this group receives it, with its original
 /// topic and a reset attempt count. The dead letter stays. The copy references its dead letter, so the log itself
 /// records every redrive, even across a crash. The caller passes the number of earlier redrives and is rejected if that
-/// number has changed, so a duplicate request redrives only once.
+/// number has changed, so a duplicate request redrives only once, unless another node serves it at the same time.
 final class DeadLetters {
     /// Redrives by this node that are safe but may not be in the index yet.
     private static final int MAX_REMEMBERED = 1000;
