@@ -86,7 +86,7 @@ final class GrpcAddressesTest {
     void a_node_that_restarts_without_its_port_leaves_the_routes_after_a_while() {
         cluster.node(0).broker().finishUpgrade(_ -> {});
         cluster.pass(Duration.ofSeconds(15));
-        cluster.restartWithoutPort(2);
+        cluster.restart(2, false);
 
         cluster.pass(Duration.ofSeconds(5));
         assertThat(advertised()).containsExactly(address(1), address(0), address(2));

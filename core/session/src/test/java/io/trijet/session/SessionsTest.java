@@ -7,6 +7,7 @@ import static io.trijet.session.TestClient.GROUP;
 import static io.trijet.session.TestClient.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.health.HealthCheckResponse;
@@ -88,6 +89,24 @@ final class SessionsTest {
         assertThat(code(user)).isEqualTo(Code.OK);
         assertThat(code(stranger)).isEqualTo(Code.UNAUTHORIZED);
         assertThat(cluster.clients(0)).containsExactly("user");
+    }
+
+    @Test
+    void a_new_stream_waits_for_a_node_that_replays_its_log() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var producer = new TestClient(cluster, 0, "producer");
+        var large = producer.message(SimulatedGrpcCluster.TOPIC, _ -> {}).toBuilder()
+                .setBody(ByteString.copyFrom(new byte[100_000]));
+        for (int i = 0; i < 40; i++) producer.send(List.of(large.build()));
+        cluster.pass(Duration.ofSeconds(2));
+        cluster.restart(1, true);
+
+        var stream = new TestClient(cluster, 1, "early").stream(TestClient.consumer(ClientType.PUSH_CONSUMER));
+
+        assertThat(cluster.count(BrokerMetric.REQUESTS_TOO_EARLY)).isPositive();
+        assertThat(stream.received(TelemetryCommand.class)).singleElement().matches(TelemetryCommand::hasSettings);
+        assertThat(cluster.clients(1)).containsExactly("early");
+        assertThat(stream.isEnded()).isFalse();
     }
 
     @Test

@@ -93,7 +93,7 @@ final class SimulatedGrpcCluster {
             InitialMembers.write(machines.get(i).disk(), directoryIds);
             if (level < FeatureLevel.NEWEST) FeatureLevel.begin(machines.get(i).disk(), level);
             machines.get(i).kill();
-            start(machines.get(i), config(members, i));
+            start(machines.get(i), config(members, i), true);
         }
     }
 
@@ -116,7 +116,7 @@ final class SimulatedGrpcCluster {
         });
     }
 
-    private void start(SimulatedNode machine, NodeConfig config) {
+    private void start(SimulatedNode machine, NodeConfig config, boolean hasPort) {
         var environment = machine.start();
         machine.whenFailed(why -> {
             throw new AssertionError("a node has ended", why);
@@ -124,10 +124,11 @@ final class SimulatedGrpcCluster {
         onLane(machine, () -> {
             var broker = new BrokerNode(config, environment);
             broker.start();
-            broker.parts()
-                    .routes()
-                    .grpc()
-                    .listensAt(new Address(config.own().broker().host(), 8081));
+            if (hasPort)
+                broker.parts()
+                        .routes()
+                        .grpc()
+                        .listensAt(new Address(config.own().broker().host(), 8081));
             nodes.add(new Node(
                     machine,
                     broker,
@@ -135,12 +136,13 @@ final class SimulatedGrpcCluster {
         });
     }
 
-    /// Its `Node` stays that of the earlier process.
-    void restartWithoutPort(int number) {
-        var node = node(number);
-        node.machine.kill();
-        var environment = node.machine.start();
-        onLane(node.machine, () -> new BrokerNode(node.broker.config(), environment).start());
+    /// No time passes.
+    void restart(int number, boolean hasPort) {
+        var before = node(number);
+        before.machine.kill();
+        start(before.machine, before.broker.config(), hasPort);
+        var started = nodes.removeLast();
+        nodes.set(number, started);
     }
 
     /// On every broker name. `attributes` as `mqadmin` writes them.

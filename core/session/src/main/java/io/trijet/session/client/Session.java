@@ -213,13 +213,15 @@ final class Session implements SessionConnection {
         lane.post(() -> whenExpired.accept(this));
     }
 
-    /// The client finds its streams ended, and opens new ones.
+    /// The client finds its streams ended, and opens new ones. Those that wait for their settings learn of the end from
+    /// their registration.
     @Override
     public void close(String why) {
         lane.post(() -> {
-            var open = List.copyOf(streams.keySet());
+            var open =
+                    streams.values().stream().filter(each -> each.sent != null).toList();
             end();
-            open.forEach(stream -> stream.answer(List.of()));
+            open.forEach(stream -> stream.call.answer(List.of()));
         });
     }
 

@@ -40,8 +40,9 @@ public final class Sessions {
     /// A client whose heartbeats go to another node is registered again by its first call after this time.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    private static final long GROUP_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final Result ENDED = new Result.Unknown("the session has ended");
     private static final String LITE = "lite consumers are not supported: use a push consumer or a simple consumer";
 
     private final SessionLane lane;
@@ -97,14 +98,22 @@ public final class Sessions {
                 if (session.detach(call) && !session.hasStream()) end(session);
             });
         var stream = session.attach(call, wanted);
-        registerAndAwaitGroup(
-                session,
-                call,
-                result -> call.guard(() -> {
-                    if (result.code() == ResponseCode.SUCCESS) sendSettings(stream);
-                    else call.reject(status(result));
-                    call.readNext();
-                }));
+        registerAndAwaitGroup(session, call, result -> call.guard(() -> settled(session, stream, result)));
+    }
+
+    /// A new stream waits for a node that does not serve yet, because some clients would not reopen it for minutes.
+    private void settled(Session session, Session.Stream stream, Result result) {
+        var call = stream.call;
+        var outcome = result.code() == ResponseCode.SUCCESS && session.hasEnded() ? ENDED : result;
+        if (outcome.code() == ResponseCode.SERVICE_NOT_AVAILABLE && call.leftNanos() > LOOK_NANOS) {
+            call.after(LOOK_NANOS, () -> {
+                if (!call.isOver()) settle(stream.wanted, call);
+            });
+            return;
+        }
+        if (outcome.code() == ResponseCode.SUCCESS) sendSettings(stream);
+        else call.reject(status(outcome));
+        call.readNext();
     }
 
     private static Status status(Result rejection) {
@@ -230,8 +239,8 @@ public final class Sessions {
         register(session, call.caller(), result -> {
             if (result.code() != ResponseCode.SUCCESS || !awaitsGroup(session)) then.accept(result);
             else
-                lane.after(GROUP_LOOK_NANOS, () -> {
-                    boolean isLate = !call.method().isStream() && call.leftNanos() < GROUP_LOOK_NANOS;
+                lane.after(LOOK_NANOS, () -> {
+                    boolean isLate = !call.method().isStream() && call.leftNanos() < LOOK_NANOS;
                     if (isLate || call.isOver() || session.hasEnded())
                         then.accept(new Result.Unknown("the new group is not stored yet"));
                     else registerAndAwaitGroup(session, call, then);
