@@ -262,6 +262,13 @@ public interface Request {
             return new Pop(
                     group, topic, queueId, maxMessages, invisibleMillis, pollMillis, fromEnd, wanted, true, attemptId);
         }
+
+        /// With the polling time that is left.
+        public Pop after(long waitedMillis) {
+            long left = Math.max(0, pollMillis - waitedMillis);
+            return new Pop(
+                    group, topic, queueId, maxMessages, invisibleMillis, left, fromEnd, wanted, ordered, attemptId);
+        }
     }
 
     /// Is there something to pop? Answered when there is, or when `pollMillis` are over.

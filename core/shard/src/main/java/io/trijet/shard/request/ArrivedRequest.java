@@ -92,8 +92,9 @@ public record ArrivedRequest(
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;
     }
 
-    /// A remoting client's long poll starts its request budget anew, because the time that it has waited for messages
-    /// was no delay. Any other request is returned as it is.
+    /// A long poll starts its request budget anew, because the time that it has waited for messages was no delay.
+    /// Otherwise the next leader could pop messages after this node has given the request up. A version 5 client's
+    /// pop keeps its end, which follows from the call's deadline. Any other request is returned as it is.
     public ArrivedRequest pollingFrom(long nowNanos) {
         boolean isLongPoll = switch (content) {
             case Request.Pop pop -> pop.pollMillis() > 0;
@@ -101,8 +102,13 @@ public record ArrivedRequest(
             case Request.Pull pull -> PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
             default -> false;
         };
-        if (!isLongPoll || submission != null) return this;
-        return new ArrivedRequest(command, content, fields, body, format, connection, nowNanos, null);
+        if (!isLongPoll) return this;
+        if (submission == null)
+            return new ArrivedRequest(command, content, fields, body, format, connection, nowNanos, null);
+        long waitedMillis = (nowNanos - arrivedNanos) / 1_000_000;
+        if (waitedMillis == 0 || !(content instanceof Request.Pop pop)) return this;
+        return new ArrivedRequest(
+                command, pop.after(waitedMillis), fields, body, format, connection, nowNanos, submission);
     }
 
     /// The same with bytes of its own, to keep it.
