@@ -52,6 +52,8 @@ public final class Main {
 
     public static void main(String[] arguments) {
         GrpcTls.ignoreServerNames();
+        // Netty's sampling of buffers costs a gRPC send an eighth of its time on the event loop.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         System.exit(run(arguments));
