@@ -72,20 +72,31 @@ final class InvariantWatcher {
     private void look(SimulatedMember member) {
         if (!member.isServing()) return;
         int process = member.machine().processes();
+        long givenUpBefore = givenUpCount(member);
         member.broker()
                 .ifPresent(broker -> broker.look(view -> {
                     forgetGivenUp(member);
                     seen(member.id(), process, view);
+                    // With several loops, a part of the view may be older than the deletion.
+                    if (givenUpCount(member) != givenUpBefore) forgetSafeEnds(member);
                 }));
+    }
+
+    private static long givenUpCount(SimulatedMember member) {
+        return member.machine().meter().count(ReplicationMetric.COPIES_GIVEN_UP);
+    }
+
+    private void forgetSafeEnds(SimulatedMember member) {
+        safeEnds.keySet().removeIf(life -> life.node().equals(member.id()));
     }
 
     /// Resets the state of replicas that the member deleted because they moved to other nodes.
     private void forgetGivenUp(SimulatedMember member) {
-        long now = member.machine().meter().count(ReplicationMetric.COPIES_GIVEN_UP);
+        long now = givenUpCount(member);
         Long before = givenUp.put(member.id(), now);
         if (before == null || before == now) return;
         cluster.situations().met(Situation.COPY_GIVEN_UP);
-        safeEnds.keySet().removeIf(life -> life.node().equals(member.id()));
+        forgetSafeEnds(member);
     }
 
     private void seen(NodeId node, int number, NodeView view) {
