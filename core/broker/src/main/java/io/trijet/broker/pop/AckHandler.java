@@ -34,6 +34,8 @@ public final class AckHandler implements Feature {
     private static final int MAX_RECORD_MESSAGES = 1024;
 
     private static final String LOST = "leadership was lost while messages were being acknowledged";
+    private static final Response DONE = Response.reject(
+            ResponseCode.NO_MESSAGE, "the message is already acknowledged: its invisible time cannot be changed");
 
     private record Waiting(Exchange exchange, Result result) {}
 
@@ -59,8 +61,16 @@ public final class AckHandler implements Feature {
     private void acknowledge(Request.Acknowledge ack, Exchange exchange) {
         var message = new GroupOffset(ack.group(), new QueueKey(ack.topic(), ack.queueId()), ack.queueOffset());
         var fault = fault(message, ack.handle().map(ReceiptHandle::poppedMillis));
-        if (fault != null) exchange.answer(fault);
+        if (fault != null) reject(exchange, fault);
         else gather(List.of(message), new Waiting(exchange, Response.ok()));
+    }
+
+    /// A leader that was replaced does not know its successor's handles, and a consumer drops a message whose handle is
+    /// called spent. So that response waits for a record, which only the current leader can make safe.
+    private void reject(Exchange exchange, Response fault) {
+        if (fault.code() == ResponseCode.NO_MESSAGE && context.config().electsLeaders())
+            gather(List.of(), new Waiting(exchange, fault));
+        else exchange.answer(fault);
     }
 
     /// Those with a spent handle are left out, as in RocketMQ; the result names their entries.
@@ -160,11 +170,8 @@ public final class AckHandler implements Feature {
         var machine = parts.machine();
         var fault = fault(message, change.handle().map(ReceiptHandle::poppedMillis));
         var delivery = machine.state().deliveries(change.group(), queue).of(change.queueOffset());
-        if (fault != null) exchange.answer(fault);
-        else if (delivery == null)
-            exchange.reject(
-                    ResponseCode.NO_MESSAGE,
-                    "the message is already acknowledged: its invisible time cannot be changed");
+        if (fault != null) reject(exchange, fault);
+        else if (delivery == null) reject(exchange, DONE);
         else if (change.invisibleMillis() < 0 || change.invisibleMillis() > PopRules.MAX_INVISIBLE_MILLIS)
             exchange.reject(ResponseCode.INVALID_PARAMETER, PopRules.invisibleTimeFault(change.invisibleMillis()));
         else store(change, message, delivery, exchange);
