@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /// The durable mark decides. Everything below it was once on disk, so a bad record there is damage. Above it, complete
 /// records are kept up to the first bad one, even if good ones follow it, since sectors that were not fsynced survive a
 /// power failure independently. Records kept above the mark, and unfinished repairs below it, are rewritten and fsynced
-/// before the log is used: after a failed fsync the page cache shows bytes that are not on disk.
+/// before the log is used: after a failed fsync the page cache shows bytes that are not on disk. A record above the
+/// mark that cannot be read at all is no torn write: it is cut off too, and noted as lost.
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final int CHUNK_BYTES = 1 << 18;
@@ -60,7 +61,7 @@ final class Recovery {
         if (damage.isEmpty()) notes.clearSuspect();
         else if (corruptRanges.isEmpty()) giveUpFrom(damage.get(), policy);
         history.cutTo(mark.point().position(), files().segmentStart(mark.point().position()));
-        var end = walkAboveTheMark();
+        var end = walkAboveTheMark(policy);
         boolean torn = dropSegmentsBehind(end);
         var segments = openSegments(end.position());
         finishRepairing(segments, corruptRanges);
@@ -201,10 +202,22 @@ final class Recovery {
         }
     }
 
-    private LogPoint walkAboveTheMark() throws IOException {
+    private LogPoint walkAboveTheMark(DamagePolicy policy) throws IOException {
         try (var scan = new RecordScan(files(), mark.point())) {
             while (scan.step().isEmpty()) history.note(scan.point().term(), scan.recordPosition());
+            if (scan.isUnreadable() && policy == DamagePolicy.REPAIR) noteUnreadable(scan.point());
             return scan.point();
+        }
+    }
+
+    /// The mark lags, so the tail may have been acknowledged. A member that forgot it could elect a leader without it.
+    private void noteUnreadable(LogPoint good) throws IOException {
+        try (var files = files()) {
+            long until = UnreadableTail.end(files, good.position());
+            if (until == good.position()) return;
+            context.meter().add(StorageMetric.DAMAGED_RECORDS_FOUND, 1);
+            LOG.error("log unreadable above the durable mark, will be refetched from={} until={}", good, until);
+            notes.damaged(new LostRange(good.position(), until));
         }
     }
 
