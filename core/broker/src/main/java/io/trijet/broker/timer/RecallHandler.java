@@ -14,6 +14,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.index.MessageKeys;
+import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.timer.Timers;
@@ -40,12 +41,14 @@ public final class RecallHandler implements Feature {
     private final Timers timers;
     private final KeyIndex keys;
     private final TimerWriter writer;
+    private final ShardLeadership leadership;
 
     public RecallHandler(ShardContext context, Timers timers, KeyIndex keys, TimerLog log) {
         this.context = context;
         this.timers = timers;
         this.keys = keys;
         writer = new TimerWriter(log, () -> {});
+        leadership = log.leadership();
     }
 
     @Override
@@ -62,6 +65,13 @@ public final class RecallHandler implements Feature {
             exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
             return;
         }
+        // A recall may follow its send at once, and a send is acknowledged before it is indexed.
+        leadership.whenCertain(
+                () -> exchange.guard(() -> recallIndexed(request, exchange)),
+                () -> exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection()));
+    }
+
+    private void recallIndexed(Request.RecallMessage request, Exchange exchange) {
         var handle = RecallHandle.decode(request.recallHandle());
         var fault = fault(request, handle);
         if (fault.isPresent()) exchange.reject(ResponseCode.ILLEGAL_OPERATION, fault.get());

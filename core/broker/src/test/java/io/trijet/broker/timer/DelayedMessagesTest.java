@@ -164,15 +164,29 @@ final class DelayedMessagesTest {
         world.createTopic("T", 1);
         var handle = handle(world.send("T", 0, "recalled", delay(60_000)));
         var leader = world.leader();
-        for (int i = 0; i < 3; i++) if (world.node(i) != leader) world.node(i).kill();
         var line = world.connect();
         var fields = Fields.of("producerGroup", "p", "topic", "T", "recallHandle", handle);
         int first = world.post(leader, line, RequestCode.RECALL_MESSAGE, fields);
         int second = world.post(leader, line, RequestCode.RECALL_MESSAGE, fields);
-        world.world.runFor(300 * MILLI);
+        world.world.runUntil(() -> line.answer(second).isPresent(), SECOND);
 
         assertThat(line.answer(first)).isEmpty();
         assertThat(line.answer(second).map(Frame::code)).hasValue(ResponseCode.SERVICE_NOT_AVAILABLE);
+    }
+
+    @Test
+    void a_recall_finds_a_message_that_is_acknowledged_and_not_indexed_yet() {
+        var world = single();
+        var line = world.connect();
+        for (int i = 0; i < 30; i++) world.postSend(world.leader(), line, "T", 1, "x".repeat(100_000), "");
+        int send = world.postSend(world.leader(), line, "T", 0, "recalled", delay(5_000));
+        world.world.runUntil(() -> line.answer(send).isPresent(), SECOND);
+
+        var answer = recall(world, "T", handle(line.answer(send).orElseThrow()));
+
+        assertThat(answer.code()).as(answer.remark()).isZero();
+        world.world.runFor(6 * SECOND);
+        assertThat(texts(world)).isEmpty();
     }
 
     @Test
