@@ -217,7 +217,11 @@ final class Recovery {
             if (until == good.position()) return;
             context.meter().add(StorageMetric.DAMAGED_RECORDS_FOUND, 1);
             LOG.error("log unreadable above the durable mark, will be refetched from={} until={}", good, until);
-            notes.damaged(new LostRange(good.position(), until));
+            try {
+                notes.damaged(new LostRange(good.position(), until));
+            } catch (IOException e) {
+                throw new IOException("cannot note the log's damage: free some space outside this directory", e);
+            }
         }
     }
 

@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 /// Finds how far a log was written behind a record that cannot be read. Blocks; for recovery only.
 ///
 /// It relies on the zeros after a log's end. Unreadable sectors count as zeros, so the result is never beyond what was
-/// written: a member that waited for bytes that never existed would not vote in an idle cluster.
+/// written. The member does not vote until its log has grown that far again.
 final class UnreadableTail {
     private static final int SECTOR_BYTES = 512;
     /// So many zeros in a row end a segment's records.

@@ -7,6 +7,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.message.ReceiptHandle;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.request.Exchange;
@@ -68,8 +69,8 @@ public final class AckHandler implements Feature {
     /// A leader that was replaced does not know its successor's handles, and a consumer drops a message whose handle is
     /// called spent. So that response waits for a record, which only the current leader can make safe.
     private void reject(Exchange exchange, Response fault) {
-        if (fault.code() == ResponseCode.NO_MESSAGE && context.config().electsLeaders())
-            gather(List.of(), new Waiting(exchange, fault));
+        boolean mayConfirm = context.config().electsLeaders() && parts.level().current() >= FeatureLevel.POP;
+        if (fault.code() == ResponseCode.NO_MESSAGE && mayConfirm) gather(List.of(), new Waiting(exchange, fault));
         else exchange.answer(fault);
     }
 

@@ -67,7 +67,11 @@ public final class RecallHandler implements Feature {
         }
         // A recall may follow its send at once, and a send is acknowledged before it is indexed.
         leadership.whenCertain(
-                () -> exchange.guard(() -> recallIndexed(request, exchange)),
+                () -> exchange.guard(() -> {
+                    // A leadership transfer may have begun meanwhile.
+                    if (writer.knowsAll()) recallIndexed(request, exchange);
+                    else exchange.askAgain();
+                }),
                 () -> exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection()));
     }
 

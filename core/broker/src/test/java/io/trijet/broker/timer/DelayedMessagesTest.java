@@ -175,6 +175,24 @@ final class DelayedMessagesTest {
     }
 
     @Test
+    void a_recall_follows_a_transfer_that_begins_while_it_waits() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        world.createTopic("T", 1);
+        var handle = handle(world.send("T", 0, "recalled", delay(5_000)));
+        var leader = world.leader();
+        var next = world.node(leader == world.node(0) ? 1 : 0);
+        var line = world.connect();
+        var fields = Fields.of("producerGroup", "p", "topic", "T", "recallHandle", handle);
+
+        int recall = world.post(leader, line, RequestCode.RECALL_MESSAGE, fields);
+        leader.broker().transfer(ConsumerWorld.SHARD, next.machine().id(), _ -> {});
+        world.world.runFor(6 * SECOND);
+
+        assertThat(line.answer(recall).map(Frame::code)).hasValue(ResponseCode.SUCCESS);
+        assertThat(texts(world)).isEmpty();
+    }
+
+    @Test
     void a_recall_finds_a_message_that_is_acknowledged_and_not_indexed_yet() {
         var world = single();
         var line = world.connect();
