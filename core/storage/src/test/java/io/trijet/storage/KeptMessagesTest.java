@@ -206,6 +206,31 @@ final class KeptMessagesTest {
         assertThat(test.takeFrom(other)).as("something is still lacking").isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 4})
+    void the_files_before_the_one_with_a_lost_message_are_taken_too(int segment) throws IOException {
+        var other = new KeptFixture(2);
+        other.write(400);
+        for (int count = 1; count <= 7; count++) other.deleteSegments(count);
+        test.write(400);
+        long start = (long) segment * SEGMENT_BYTES;
+        var lost = test.queues.get(QUEUES.get(0), 0, 100).stream()
+                .filter(entry -> entry.position() > start)
+                .findFirst()
+                .orElseThrow();
+        var segments = test.fixture.shard().directory("log");
+        segments.rot(segments.names().get(segment), lost.position() - start, 1);
+
+        test.deleteSegments(7);
+        assertThat(test.exchange.damaged().orElseThrow().from())
+                .as("a gap would stay if the log were given up next")
+                .isEqualTo(test.exchange.point().end());
+        while (test.takeFrom(other)) test.deleteSegments(7);
+
+        assertThat(test.log.startPosition()).isEqualTo(7L * SEGMENT_BYTES);
+        test.assertKeptFrom(0);
+    }
+
     /// It may lag: that the log begins there, and before it what is kept, are records that it has yet to read.
     @Test
     void a_member_that_does_not_know_what_is_kept_does_not_say_that_nothing_is() throws IOException {

@@ -56,7 +56,7 @@ public final class KeptFetch {
     private enum Goal {
         /// This replica is new, and takes all of them.
         ALL,
-        /// The log has lost a record that must be kept: the file that has it is taken.
+        /// The log has lost a record that must be kept: the files up to the one that has it are taken.
         RECORD,
         /// A file is damaged: the files that overlap it are fetched as copies to repair it from.
         FILE

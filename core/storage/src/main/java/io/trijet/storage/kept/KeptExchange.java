@@ -199,9 +199,12 @@ public final class KeptExchange {
         return kept.point();
     }
 
-    /// A record of the log that must be kept and cannot be read: another member's file with it is to be taken.
+    /// From the end of the files up to a record of the log that must be kept and cannot be read. Another member's files
+    /// for it are to be taken in order, because all that lies before the last file's end counts as kept.
     public Optional<Damaged> damaged() {
-        return shard.unreadable().map(record -> new Damaged(record, record + 1));
+        long keptTo = Math.max(
+                log.startPosition(), kept.isEmpty() ? 0 : kept.files().getLast().to());
+        return shard.unreadable().map(record -> new Damaged(Math.min(keptTo, record), record + 1));
     }
 
     /// Kept messages of records in `[from, to)`.
