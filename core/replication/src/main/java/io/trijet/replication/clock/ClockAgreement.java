@@ -18,11 +18,11 @@ final class ClockAgreement {
     private ClockAgreement() {}
 
     /// The agreed origin: `own` if it is part of the majority, otherwise the median of those that agree. Empty if
-    /// no majority of `members` agrees, or if there is no other clock to compare with. Unreachable members still
+    /// no majority of `members` agrees, or if no two clocks do. Unreachable members still
     /// count toward `members`.
     static OptionalLong of(long own, Collection<Long> others, int members) {
-        if (others.isEmpty()) return OptionalLong.empty();
-        int majority = members / 2 + 1;
+        // A cluster's last member is still connected to those that have just left.
+        int majority = Math.max(2, members / 2 + 1);
         long[] origins = LongStream.concat(LongStream.of(own), others.stream().mapToLong(Long::longValue))
                 .sorted()
                 .toArray();

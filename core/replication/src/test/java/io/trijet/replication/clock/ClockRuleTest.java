@@ -37,6 +37,12 @@ final class ClockRuleTest {
     }
 
     @Test
+    void the_last_member_is_no_majority_while_those_that_left_are_still_connected() {
+        assertThat(agreed(RIGHT - DAY, 1, RIGHT, RIGHT)).hasValue(RIGHT);
+        assertThat(agreed(RIGHT - DAY, 1, RIGHT)).isEmpty();
+    }
+
+    @Test
     void a_majority_agrees_whatever_the_rest_says() {
         assertThat(agreed(RIGHT, 3, RIGHT + 400)).hasValue(RIGHT);
         assertThat(agreed(RIGHT, 3, RIGHT + 400, RIGHT + DAY)).hasValue(RIGHT);
