@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.Disk;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
@@ -114,10 +115,22 @@ public final class CommitLog implements Log {
         return damage.lost();
     }
 
-    /// Gives up the lost range on the operator's word that no member has these bytes any more. This member
-    /// counts again without them.
-    public void acceptDamage() throws IOException {
-        damage.giveUpLost();
+    @Override
+    public void refetched() {
+        try {
+            damage.refetched();
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    /// Gives up the lost range of a closed log, on the operator's word that no member has these bytes any more. Its
+    /// member counts again without them. False if there is no such range.
+    public static boolean acceptLoss(Disk shard) throws IOException {
+        var notes = new RecoveryNotes(shard);
+        if (notes.damage().isEmpty()) return false;
+        notes.repaired();
+        return true;
     }
 
     /// The segments, oldest first, for retention.

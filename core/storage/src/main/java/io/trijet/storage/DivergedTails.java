@@ -41,7 +41,7 @@ final class DivergedTails {
 
     private DivergedTails() {}
 
-    /// Copies `[point.position, end)` to `diverged/`. Durable on return. Unreadable bytes are kept as zeros.
+    /// Copies `[point.position, end)` to `diverged/`. Durable on return. Unreadable bytes become noise.
     /// Then deletes the oldest files above `limits`.
     static void keep(StorageContext context, DivergedLimits limits, SegmentFiles source, LogPoint point, long end)
             throws IOException {

@@ -47,6 +47,9 @@ public interface Log extends AutoCloseable {
     /// been.
     Optional<LostRange> damage();
 
+    /// Ends `damage` before the log is as long as it was: the rest of the lost range was never acknowledged.
+    void refetched();
+
     /// Damaged ranges that are still in the log, oldest first. This member does not count while there are any.
     List<CorruptRange> corruptRanges();
 

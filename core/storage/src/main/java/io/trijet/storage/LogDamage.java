@@ -60,19 +60,15 @@ final class LogDamage {
         return lost;
     }
 
-    void giveUpLost() throws IOException {
-        if (lost.isEmpty()) return;
-        notes.repaired();
-        LOG.error(
-                "damaged range permanently discarded from={} until={}",
-                lost.get().from(),
-                lost.get().until());
-        lost = Optional.empty();
-    }
-
     /// More of the log is durable: the lost range may be fetched again.
     void persisted() throws IOException {
-        if (lost.isEmpty() || files.rounds().persisted().position() < lost.get().until()) return;
+        if (lost.isPresent()
+                && files.rounds().persisted().position() >= lost.get().until()) refetched();
+    }
+
+    /// The log again has everything of the lost range that anyone relies on.
+    void refetched() throws IOException {
+        if (lost.isEmpty()) return;
         notes.repaired();
         context.meter().add(StorageMetric.DAMAGE_REPAIRED, 1);
         LOG.info(

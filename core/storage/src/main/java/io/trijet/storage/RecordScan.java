@@ -25,7 +25,6 @@ final class RecordScan implements AutoCloseable {
     private LogPoint point;
     private RecordKind kind = RecordKind.PADDING;
     private long recordPosition;
-    private boolean isUnreadable;
 
     RecordScan(SegmentFiles files, LogPoint from) {
         this.files = files;
@@ -48,11 +47,6 @@ final class RecordScan implements AutoCloseable {
         return recordPosition;
     }
 
-    /// Whether a step has failed because the disk returned an error.
-    boolean isUnreadable() {
-        return isUnreadable;
-    }
-
     /// Moves over the record at `point`. If it is not sound, stays there and returns the reason.
     Optional<String> step() throws UnknownRecordException {
         long position = point.position();
@@ -61,7 +55,6 @@ final class RecordScan implements AutoCloseable {
         } catch (UnknownRecordException e) {
             throw e;
         } catch (IOException e) {
-            isUnreadable = true;
             return Optional.of("it cannot be read: " + e);
         }
     }

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /// The durable mark decides. Everything below it was once on disk, so a bad record there is damage. Above it, complete
 /// records are kept up to the first bad one, even if good ones follow it, since sectors that were not fsynced survive a
 /// power failure independently. Records kept above the mark, and unfinished repairs below it, are rewritten and fsynced
-/// before the log is used: after a failed fsync the page cache shows bytes that are not on disk. A record above the
-/// mark that cannot be read at all is no torn write: it is cut off too, and noted as lost.
+/// before the log is used: after a failed fsync the page cache shows bytes that are not on disk. A bad record above the
+/// mark that no torn write explains (`BrokenTail`) is cut off too, and noted as lost.
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final int CHUNK_BYTES = 1 << 18;
@@ -61,7 +61,8 @@ final class Recovery {
         if (damage.isEmpty()) notes.clearSuspect();
         else if (corruptRanges.isEmpty()) giveUpFrom(damage.get(), policy);
         history.cutTo(mark.point().position(), files().segmentStart(mark.point().position()));
-        var end = walkAboveTheMark(policy);
+        var end = walkAboveTheMark();
+        noteDamagedTail(end, policy);
         boolean torn = dropSegmentsBehind(end);
         var segments = openSegments(end.position());
         finishRepairing(segments, corruptRanges);
@@ -177,9 +178,10 @@ final class Recovery {
                             + " damaged bytes in diverged/: free some space outside this directory",
                     rejection);
         LOG.error("log damaged, will be refetched file={} from={} until={} why={}", file, good, once, found.why());
-        long wanted = Math.min(once.position(), notes.unrepairable().orElse(Long.MAX_VALUE));
-        notes.damaged(new LostRange(good.position(), Math.max(good.position(), wanted)));
         try (var files = files()) {
+            long written = new BrokenTail(files, once.position()).end();
+            long wanted = Math.min(written, notes.unrepairable().orElse(Long.MAX_VALUE));
+            notes.damaged(new LostRange(good.position(), Math.max(good.position(), wanted)));
             DivergedTails.keep(context, config.diverged(), files, good, once.position());
         }
         mark.setDurably(good);
@@ -202,26 +204,29 @@ final class Recovery {
         }
     }
 
-    private LogPoint walkAboveTheMark(DamagePolicy policy) throws IOException {
+    private LogPoint walkAboveTheMark() throws IOException {
         try (var scan = new RecordScan(files(), mark.point())) {
             while (scan.step().isEmpty()) history.note(scan.point().term(), scan.recordPosition());
-            if (scan.isUnreadable() && policy == DamagePolicy.REPAIR) noteUnreadable(scan.point());
             return scan.point();
         }
     }
 
-    /// The mark lags, so the tail may have been acknowledged. A member that forgot it could elect a leader without it.
-    private void noteUnreadable(LogPoint good) throws IOException {
+    /// The mark lags, so a damaged tail may have been acknowledged. A member that forgot it could elect a leader that
+    /// lacks it. A log without replicas can only report it.
+    private void noteDamagedTail(LogPoint good, DamagePolicy policy) throws IOException {
         try (var files = files()) {
-            long until = UnreadableTail.end(files, good.position());
-            if (until == good.position()) return;
+            var tail = new BrokenTail(files, good.position());
+            if (tail.isTorn()) return;
+            long until = tail.end();
             context.meter().add(StorageMetric.DAMAGED_RECORDS_FOUND, 1);
-            LOG.error("log unreadable above the durable mark, will be refetched from={} until={}", good, until);
+            LOG.error("log damaged above the durable mark, cut off from={} until={}", good, until);
             try {
-                notes.damaged(new LostRange(good.position(), until));
+                if (policy != DamagePolicy.REFUSE) notes.damaged(new LostRange(good.position(), until));
             } catch (IOException e) {
                 throw new IOException("cannot note the log's damage: free some space outside this directory", e);
             }
+            if (context.disk().usableBytes() > 2 * (until - good.position()))
+                DivergedTails.keep(context, config.diverged(), files, good, until);
         }
     }
 
@@ -314,8 +319,7 @@ final class Recovery {
         var found = segments.at(end);
         if (found.isEmpty()) return false;
         var segment = found.get();
-        long stop =
-                Math.min(segment.end(), SectorSalvage.pageEnd(end + Math.max(config.fillAheadBytes(), MIN_VOID_BYTES)));
+        long stop = Math.min(segment.end(), SectorSalvage.pageEnd(staleEnd(end)));
         boolean wiped = false;
         var chunk = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
         var zeros = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
@@ -330,6 +334,14 @@ final class Recovery {
         }
         if (wiped) segment.file().fsync();
         return wiped;
+    }
+
+    /// Stale bytes that stayed would look like damage once the log ends there.
+    private long staleEnd(long end) throws IOException {
+        try (var files = files()) {
+            long usual = end + Math.max(config.fillAheadBytes(), MIN_VOID_BYTES);
+            return usual >= files.segmentEnd(end) ? usual : new BrokenTail(files, usual).endInSegment(usual);
+        }
     }
 
     private static boolean isZero(Segment segment, long position, MemorySegment chunk, MemorySegment zeros) {

@@ -7,7 +7,7 @@ import java.lang.foreign.ValueLayout;
 
 /// Reads as much as possible from a file with unreadable sectors.
 public final class SectorSalvage {
-    private static final int SECTOR_BYTES = 512;
+    static final int SECTOR_BYTES = 512;
     /// The kernel reads whole pages, so an unreadable sector makes its whole page unreadable, and each further
     /// try may take the disk seconds.
     private static final int PAGE_BYTES = 4096;

@@ -60,7 +60,7 @@ final class SegmentFiles implements AutoCloseable {
         file(position).read(position % segmentBytes, target);
     }
 
-    /// Like `read`, but unreadable bytes are zero.
+    /// Like `read`, but unreadable bytes become noise.
     void readWhatIsThere(long position, MemorySegment target) {
         SectorSalvage.read(this::read, position, target);
     }

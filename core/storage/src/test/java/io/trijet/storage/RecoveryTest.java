@@ -272,9 +272,9 @@ final class RecoveryTest {
         fixture.node.start();
         var again = fixture.open(LogFixture.TINY, DamagePolicy.CUT);
         assertThat(again.damage()).isPresent();
-        fixture.on(again::acceptDamage);
-        assertThat(again.damage()).isEmpty();
         fixture.kill();
+        assertThat(CommitLog.acceptLoss(fixture.shard())).isTrue();
+        assertThat(CommitLog.acceptLoss(fixture.shard())).isFalse();
         assertThat(fixture.open().damage()).isEmpty();
     }
 

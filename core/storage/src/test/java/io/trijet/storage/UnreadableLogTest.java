@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sectors of the log that the medium cannot give back: damage like any other, to whoever meets them first.
 final class UnreadableLogTest {
@@ -156,34 +154,6 @@ final class UnreadableLogTest {
             test.fixture.powerCut();
             assertThat(LogFixture.texts(test.fixture.open())).isEqualTo(LogFixture.texts(0, MESSAGES + 5));
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void an_unreadable_record_above_the_mark_is_lost_until_it_is_refetched(boolean isUnreadable) throws IOException {
-        fixture.settle();
-        var olderMark = fixture.shard().bytes(DurableMark.NAME);
-        long marked = log.end();
-        fixture.appendAll(log, 1, MESSAGES, MESSAGES + 40);
-        fixture.persist(log);
-        long acknowledged = log.end();
-        fixture.kill();
-        fixture.shard().replace(DurableMark.NAME, MemorySegment.ofArray(olderMark));
-        long bad = marked + 2 * SECTOR;
-        long start = bad - bad % LogFixture.SEGMENT_BYTES;
-        if (isUnreadable) spoil(bad);
-        else fixture.segments().forget(Segment.name(start), bad - start);
-
-        fixture.open(LogFixture.TINY, DamagePolicy.REPAIR);
-        fixture.powerCut();
-        log = fixture.open(LogFixture.TINY, DamagePolicy.REPAIR);
-
-        assertThat(log.end()).isBetween(marked, bad);
-        assertThat(log.damage().isPresent()).as("zeros are a torn write").isEqualTo(isUnreadable);
-        log.damage().ifPresent(lost -> assertThat(lost.until()).isBetween(acknowledged - 7, acknowledged));
-        fixture.appendAll(log, 1, LogFixture.texts(log).size(), MESSAGES + 40);
-        fixture.persist(log);
-        assertThat(log.damage()).isEmpty();
     }
 
     @Test

@@ -2,8 +2,11 @@
 package io.trijet.simulation;
 
 import io.trijet.world.SimulatedDisk;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 
 /// Corrupts a log's bytes on disk, under a stopped or a running node. At most one machine's disk is corrupted, since
 /// the others hold the intact replicas. The same faults apply to kept files (`DamagedKeptFiles`).
@@ -11,12 +14,16 @@ final class DamagedLogs extends FaultSource {
     /// Longer than the maximum age of a durable mark on the disk.
     private static final long MARK_NANOS = 500 * RunPlan.MILLI;
 
+    private static final int MAX_LOOKS = 500;
+
     private final MachineFailures machines;
+    private final RandomGenerator newest;
     private final Map<Situation, DamagedKeptFiles> kept = new EnumMap<>(Situation.class);
 
     DamagedLogs(MachineFailures machines) {
         super(machines);
         this.machines = machines;
+        newest = world.random("damage above the mark");
     }
 
     /// Flips a bit under a stopped node.
@@ -90,6 +97,11 @@ final class DamagedLogs extends FaultSource {
         int shardNumber = chance.nextInt(names.size());
         var shard = SimulatedCluster.shard(member, names.get(shardNumber));
         if (shard.isEmpty()) return;
+        // The other kinds can leave zeros, as if the sector had never been written.
+        if (situation != Situation.SECTOR_STALE && situation != Situation.WRITE_MISDIRECTED && newest.nextInt(3) == 0) {
+            new NewestRecords(member, shardNumber, damage).watch(MAX_LOOKS);
+            return;
+        }
         long start = shard.get().replication().start();
         long end = shard.get().indexedEnd();
         if (end <= start) return;
@@ -111,5 +123,47 @@ final class DamagedLogs extends FaultSource {
             damage.to(log, name, position - segment);
             met(situation);
         });
+    }
+
+    /// Cuts the power, and damages a record that has just been fsynced: the mark on the disk is mostly still below it.
+    private final class NewestRecords {
+        private final SimulatedMember member;
+        private final int shardNumber;
+        private final Damage damage;
+        private final int process;
+
+        /// Durable ends of the log, as they grew.
+        private final List<Long> ends = new ArrayList<>();
+
+        NewestRecords(SimulatedMember member, int shardNumber, Damage damage) {
+            this.member = member;
+            this.shardNumber = shardNumber;
+            this.damage = damage;
+            process = member.machine().processes();
+        }
+
+        void watch(int looksLeft) {
+            boolean isSame = member.isServing() && member.machine().processes() == process;
+            if (isOver() || !isSame || looksLeft == 0) return;
+            var shard = SimulatedCluster.shard(member, cluster.shards().get(shardNumber));
+            if (shard.isEmpty()) return;
+            long end = shard.get().replication().persistedEnd();
+            if (!ends.isEmpty() && end < ends.getLast()) return;
+            if (ends.isEmpty() || end > ends.getLast()) ends.add(end);
+            // Not the last record, whose length may grow unnoticed.
+            if (ends.size() == 3) strike(newest.nextLong(ends.get(0), ends.get(1)));
+            else world.after(RunPlan.MILLI, () -> watch(looksLeft - 1));
+        }
+
+        private void strike(long position) {
+            long segment = position - position % cluster.plan().segmentBytes();
+            var name = String.format("%020d", segment);
+            var log = member.machine().disk().directory("group-" + shardNumber).directory("log");
+            machines.cutPower(member);
+            if (!log.exists(name) || log.bytes(name).length <= position - segment) return;
+            member.excuse();
+            damage.to(log, name, position - segment);
+            met(Situation.DAMAGED_IN_A_POWER_CUT);
+        }
     }
 }

@@ -115,7 +115,7 @@ final class MachineFailures extends FaultSource {
         });
     }
 
-    private void cutPower(SimulatedMember member) {
+    void cutPower(SimulatedMember member) {
         var disk = member.machine().disk();
         long sectors = disk.lostSectors();
         long names = disk.lostNames();

@@ -10,6 +10,7 @@ import io.trijet.runtime.Exit;
 import io.trijet.runtime.FileDisk;
 import io.trijet.runtime.text.JsonPage;
 import io.trijet.runtime.text.Table;
+import io.trijet.storage.CommitLog;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.DataDirectory.Identity;
 import io.trijet.storage.LogInspection;
@@ -285,10 +286,9 @@ public final class LogCommand {
     @Command(
             name = "accept",
             description = {
-                "Allows a node whose data directory was restored from"
-                        + " an older copy to vote again after its next start.",
-                "Use it for a cluster that was restored as a whole from copies taken at"
-                        + " different times, or whose other members are permanently lost."
+                "Allows a node to vote again after its next start, although its data directory was restored from"
+                        + " an older copy, or it has cut off a damaged end of its log.",
+                "Use it if that has happened to most members, or if the others are permanently lost."
                         + " Otherwise start the other members: the node fetches the missing messages from them."
             },
             mixinStandardHelpOptions = true)
@@ -296,26 +296,26 @@ public final class LogCommand {
             @Parameters(paramLabel = "DIR", description = "The node's data directory.") Path directory,
             @Option(
                             names = "--accept-data-loss",
-                            description =
-                                    "Required: messages that were acknowledged after the copy was taken may be lost.")
+                            description = "Required: acknowledged messages that this node lacks may be lost.")
                     boolean acceptsLoss)
             throws ConfigException, IOException {
         var which = new Which();
         which.directory = directory;
         var place = which.place();
         if (!acceptsLoss) {
-            System.err.println(
-                    "trijet: messages that were acknowledged after this copy was taken may be lost: confirm with"
-                            + " --accept-data-loss");
+            System.err.println("trijet: acknowledged messages that this node lacks may be lost: confirm with"
+                    + " --accept-data-loss");
             return Exit.REJECTED;
         }
         try (var root = place.root()) {
             DataDirectory.take(root, place.identity(), "trijet log accept");
             int shards = Math.max(1, place.identity().shards().size());
             int accepted = 0;
-            for (int number = 0; number < shards; number++)
-                if (ReplicationFactory.acceptLoss(
-                        DataDirectory.shard(root, number).directory("replication"))) accepted++;
+            for (int number = 0; number < shards; number++) {
+                var shard = DataDirectory.shard(root, number);
+                boolean wasDamaged = CommitLog.acceptLoss(shard);
+                if (ReplicationFactory.acceptLoss(shard.directory("replication")) || wasDamaged) accepted++;
+            }
             System.out.println(
                     accepted == 0
                             ? "nothing to accept: this node has not run in a version that detects older copies"

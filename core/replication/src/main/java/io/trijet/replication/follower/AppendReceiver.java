@@ -285,7 +285,15 @@ public final class AppendReceiver {
         judgeCatchUp();
     }
 
+    /// Whether this log has all that was acknowledged with its help before this process started. The leader stopped
+    /// counting those confirmations before it aligned the log, and a safe end in its own term covers earlier terms.
+    private boolean hasAllAcknowledged() {
+        return isAligned && parts.local().log().persistedEnd() >= leaderSafeEnd && termBefore(leaderSafeEnd) == term;
+    }
+
     private void judgeCatchUp() {
+        if (parts.local().log().damage().isPresent() && hasAllAcknowledged())
+            parts.local().log().refetched();
         if (!isAligned || parts.local().hasCaughtUp() || !context.confirms()) return;
         boolean isDone = catchUp.isDone(
                 parts.local().progress(), leaderEnd, parts.clock().nanos());

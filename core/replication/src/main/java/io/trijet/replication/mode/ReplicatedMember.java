@@ -448,8 +448,11 @@ abstract class ReplicatedMember
 
     /// Why this member does not count, or acknowledges nothing although it leads; empty when all is well.
     String trouble() {
-        if (!local.trouble().isEmpty() || remembersAll()) return local.trouble();
-        return rollback.why().orElse("");
+        if (!local.trouble().isEmpty()) return local.trouble();
+        if (local.log().damage().isPresent())
+            return "this node has cut off a damaged end of its log: it counts again once it has caught up with a"
+                    + " leader. If no leader can be elected without it, stop it and see 'trijet log accept --help'";
+        return remembersAll() ? "" : rollback.why().orElse("");
     }
 
     @Override

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import static io.trijet.storage.SectorSalvage.SECTOR_BYTES;
+
+import io.trijet.storage.record.RecordKind;
+import io.trijet.storage.record.RecordLayout;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+
+/// The bytes after the last good record: tells a torn write from damage, and finds how far the log was written. Blocks;
+/// for recovery only.
+///
+/// The log is written over zeros, and a disk writes a sector completely or not at all. A torn write therefore leaves
+/// zeros in the bad record, up to the end of a sector. Any other bad record was once complete, and may have been
+/// acknowledged.
+final class BrokenTail {
+    /// So many zeros in a row end a segment's records.
+    private static final int GAP_BYTES = 1 << 18;
+
+    private final SegmentFiles files;
+    private final long from;
+    private final MemorySegment sector = MemorySegment.ofArray(new byte[SECTOR_BYTES]);
+
+    /// `from` is the position of the first bad record.
+    BrokenTail(SegmentFiles files, long from) {
+        this.files = files;
+        this.from = from;
+    }
+
+    /// The position after the last byte that is not zero or cannot be read; `from` if there is none.
+    long end() throws IOException {
+        long end = from;
+        for (long start = from; files.available(start) > 0; start = files.segmentEnd(start)) {
+            long last = endInSegment(start);
+            if (last > start) end = last;
+        }
+        return end;
+    }
+
+    /// The same within the segment of `start`.
+    long endInSegment(long start) throws IOException {
+        long stop = start + files.available(start);
+        long end = start;
+        for (long at = start; at < stop && at - end < GAP_BYTES; at = sectorEnd(at)) {
+            long written = writtenBytes(at);
+            if (written > 0) end = at + written;
+        }
+        return end;
+    }
+
+    /// True if writes that never reached the disk explain the bad record.
+    boolean isTorn() throws IOException {
+        long fileEnd = from + files.available(from);
+        if (fileEnd - from < RecordLayout.HEADER_BYTES) return true;
+        long recordEnd = from + checkedLength();
+        if (recordEnd > fileEnd) return true;
+        for (long at = from; at < recordEnd; at = sectorEnd(at)) {
+            if (writtenBytes(at) == 0) return true;
+            if (holdsLaterHeader(at, recordEnd)) return false;
+        }
+        // A process that dies can leave its last write incomplete.
+        return end() < recordEnd;
+    }
+
+    /// How much of the record a torn write can have changed. Only the header if its length cannot be trusted, or if
+    /// the payload consists of zeros anyway.
+    private long checkedLength() throws IOException {
+        var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
+        files.readWhatIsThere(from, header);
+        int length = RecordLayout.length(header, 0);
+        boolean isTrusted = RecordLayout.position(header, 0) == from
+                && length >= RecordLayout.HEADER_BYTES
+                && from + length <= files.segmentEnd(from);
+        boolean isPadding = RecordKind.of(RecordLayout.kind(header, 0)).orElse(null) == RecordKind.PADDING;
+        return isTrusted && !isPadding ? length : RecordLayout.HEADER_BYTES;
+    }
+
+    /// True if another record begins within this one, in the sector of `at`: this one's length is wrong.
+    private boolean holdsLaterHeader(long at, long recordEnd) throws IOException {
+        long size = Math.min(sectorEnd(at) - at + RecordLayout.HEADER_BYTES, files.available(at));
+        var bytes = MemorySegment.ofArray(new byte[(int) size]);
+        files.readWhatIsThere(at, bytes);
+        long last = Math.min(size - RecordLayout.HEADER_BYTES, recordEnd - at - 1);
+        for (long offset = 0; offset <= last; offset += RecordLayout.ALIGNMENT)
+            if (at + offset > from && RecordLayout.position(bytes, offset) == at + offset) return true;
+        return false;
+    }
+
+    /// The bytes from `at` to the end of its sector, without trailing zeros. All of them if they cannot be read.
+    private long writtenBytes(long at) throws IOException {
+        var part = sector.asSlice(0, Math.min(sectorEnd(at) - at, files.available(at)));
+        long count = part.byteSize();
+        if (SectorSalvage.readUntilUnreadable(files::read, at, part) < count) return count;
+        while (count > 0 && part.get(ValueLayout.JAVA_BYTE, count - 1) == 0) count--;
+        return count;
+    }
+
+    private static long sectorEnd(long position) {
+        return position - position % SECTOR_BYTES + SECTOR_BYTES;
+    }
+}
