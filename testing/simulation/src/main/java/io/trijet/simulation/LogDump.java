@@ -3,6 +3,8 @@ package io.trijet.simulation;
 
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Names;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.simulation.checker.DelayedMessages;
 import io.trijet.simulation.checker.QueueId;
@@ -182,6 +184,12 @@ final class LogDump {
             if (!MessageCodec.topic(payload, at).equals(wanted.topic())) continue;
             var queue = new QueueId(wanted.shard(), wanted.topic(), MessageCodec.queueId(payload, at));
             contents.add(queue, MessageBodies.message(payload, at));
+            if (Names.isRetryTopic(wanted.topic())) addRedrive(MessageCodec.decode(payload, at), contents);
         }
+    }
+
+    private static void addRedrive(StoredMessage copy, ReplicaContents contents) {
+        if (copy.reconsumeTimes() == 0)
+            copy.properties().get(PropertyNames.SENT_AGAIN_FROM).ifPresent(contents::redriven);
     }
 }

@@ -88,9 +88,15 @@ final class PopOperator extends SimulatedApplication {
         }
         var letter = MessageCodec.decode(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)), 0);
         var fields = Fields.builder()
-                .addAll(Redrive.fields(PopGroup.IMPATIENT.named(), letter.offsetMessageId(), letter))
+                .addAll(Redrive.fields(
+                        PopGroup.IMPATIENT.named(), letter.offsetMessageId(), letter, letter.physicalOffset()))
                 .add("bname", broker);
-        caller.ask(leader, ask(RequestCode.SEND_MESSAGE, fields.build(), letter.body()), _ -> pause());
+        var redrive = ask(RequestCode.SEND_MESSAGE, fields.build(), letter.body());
+        // A second operator does the same, at once or when another node may lead.
+        world.after(chance.nextBoolean() ? 0 : chance.nextLong(TIMEOUT_NANOS), () -> {
+            if (!hasEnded()) router.leader(broker).ifPresent(next -> caller.ask(next, redrive, _ -> {}));
+        });
+        caller.ask(leader, redrive, _ -> pause());
     }
 
     private static SimulatedClient.Ask ask(int code, Fields fields, MemorySegment body) {

@@ -130,6 +130,8 @@ final class SimulatedPops {
         cluster.situations().met(Situation.POPPED_MESSAGE_DEAD, popped.checkDead(dead, report));
         if (group != PopGroup.IMPATIENT && popped.redrivenCount() > 0)
             report.accept(group.named() + " received dead letters of another group");
+        if (group == PopGroup.IMPATIENT)
+            PoppedMessages.checkRedrivenOnce(logs.apply(Names.retryTopic(group.named())), report);
         if (!isTimeKnown() || !group.acknowledges()) return;
         if (group == PopGroup.RETURNING)
             popped.checkDone(logs.apply(group.topic()), absent.orElseThrow()::isOwed, dead, report);

@@ -7,6 +7,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.QueueLocks;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.log.ReadIndexHandler;
+import io.trijet.broker.send.RedriveGuard;
 import io.trijet.broker.send.SendHandler;
 import io.trijet.broker.timer.RecallHandler;
 import io.trijet.broker.timer.TimerDelivery;
@@ -119,7 +120,8 @@ final class Features {
                         groups,
                         services.node().cluster().level(),
                         services.traffic(),
-                        services.node().site()),
+                        services.node().site(),
+                        new RedriveGuard(services.leadership(), storage.log(), storage.keys(), storage.finder())),
                 services.writing().messages(),
                 maker,
                 locks::isConsumedInOrder);

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.retry;
 
+import io.trijet.broker.send.RedriveGuard;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
+import io.trijet.shard.message.MessageWriter;
 
 /// Builds the send that returns a dead letter to its consumer group: a copy in the group's retry topic, with no attempt
 /// counted. Pure.
@@ -15,9 +17,10 @@ public final class Redrive {
     private Redrive() {}
 
     /// The fields of a `SEND_MESSAGE` whose body is that of the dead letter. `id` identifies the dead letter in the
-    /// copy.
-    public static Fields fields(String group, String id, StoredMessage letter) {
+    /// copy. `knownUntil` is the physical offset of its newest known copy, or its own if none is known.
+    public static Fields fields(String group, String id, StoredMessage letter, long knownUntil) {
         return Fields.builder()
+                .add(RedriveGuard.KNOWN_UNTIL, MessageWriter.position(knownUntil))
                 .add("producerGroup", Names.OPERATOR_PRODUCER)
                 .add("topic", Names.retryTopic(group))
                 .add("defaultTopic", Names.TEMPLATE_TOPIC)

@@ -58,7 +58,8 @@ public final class SendHandler implements Feature {
             SubscriptionGroups groups,
             FeatureLevel level,
             TrafficCounters traffic,
-            NodeSite site) {}
+            NodeSite site,
+            RedriveGuard redrives) {}
 
     private final ShardContext context;
     private final Parts parts;
@@ -149,6 +150,11 @@ public final class SendHandler implements Feature {
         switch (SendRules.decide(arrival.send, factsFor(arrival))) {
             case Decision.Reject(int code, var why, var reason) -> reject(arrival, code, why, reason);
             case Decision.Accept accept when accept.isNew() && !maker.isHere() -> makeTopic(arrival, accept.topic());
+            case Decision.Accept accept
+            when RedriveGuard.isRedrive(arrival.send) ->
+                parts.redrives
+                        .rejection(arrival.send, arrival.exchange)
+                        .ifPresentOrElse(arrival.exchange::answer, () -> accept(arrival, accept));
             case Decision.Accept accept -> accept(arrival, accept);
         }
     }
@@ -237,6 +243,7 @@ public final class SendHandler implements Feature {
                     : answer(arrival.exchange, accept, queueId, drafts, stored);
             return accept.isNew() ? writer.untilServed(answer) : answer;
         });
+        if (RedriveGuard.isRedrive(arrival.send)) parts.redrives.appended(arrival.send);
         count(arrival, accept, drafts, bytes);
     }
 

@@ -182,11 +182,12 @@ public final class SendRules {
                 : OptionalInt.empty();
     }
 
-    /// When the message is delivered. Dead letters do not wait.
+    /// When the message is delivered. Dead letters and their redriven copies do not wait.
     private static Decision schedule(Request.Send send, Decision.Accept accept, Facts facts, boolean isRetry) {
         if (isRetry) {
             boolean waits = facts.tooNew() == null
-                    && !Names.isDeadLetterTopic(accept.topic().name());
+                    && !Names.isDeadLetterTopic(accept.topic().name())
+                    && !RedriveGuard.isRedrive(send);
             if (!waits) return accept;
             return accept.at(DelayRules.retry(
                     send.properties(),

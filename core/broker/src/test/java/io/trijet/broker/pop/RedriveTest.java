@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.retry.Redrive;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.message.PropertyNames;
@@ -53,9 +54,42 @@ final class RedriveTest {
     }
 
     private void redrive(StoredMessage letter) {
-        var fields = Redrive.fields("g", letter.offsetMessageId(), letter);
-        var answer = world.ask(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body());
-        assertThat(answer.code()).as(answer.remark()).isZero();
+        assertThat(redrive(letter, letter.physicalOffset())).isZero();
+    }
+
+    private int redrive(StoredMessage letter, long knownUntil) {
+        var fields = Redrive.fields("g", letter.offsetMessageId(), letter, knownUntil);
+        return world.ask(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body())
+                .code();
+    }
+
+    @Test
+    void a_repeated_request_stores_one_copy_also_at_the_next_leader() {
+        deadLetter("T", "a");
+        var letter = pull("%DLQ%g").getFirst();
+        redrive(letter);
+        assertThat(redrive(letter, letter.physicalOffset())).isEqualTo(ResponseCode.ILLEGAL_OPERATION);
+        world.leader().cutPower();
+        world.settle();
+        assertThat(redrive(letter, letter.physicalOffset())).isEqualTo(ResponseCode.ILLEGAL_OPERATION);
+
+        var copies = pull(RETRIES);
+        assertThat(copies).hasSize(1);
+        assertThat(redrive(letter, copies.getFirst().physicalOffset()))
+                .as("on purpose")
+                .isZero();
+    }
+
+    @Test
+    void two_requests_at_once_store_one_copy() {
+        deadLetter("T", "a");
+        var letter = pull("%DLQ%g").getFirst();
+        var fields = Redrive.fields("g", letter.offsetMessageId(), letter, letter.physicalOffset());
+        for (int i = 0; i < 2; i++)
+            world.post(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body());
+        world.settle();
+
+        assertThat(pull(RETRIES)).hasSize(1);
     }
 
     private void redriveAll() {

@@ -53,6 +53,11 @@ public final class ShardLeadership {
         return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
     }
 
+    /// Whether every index has reached this position of the log.
+    public boolean hasIndexed(long position) {
+        return indexedEnd.getAsLong() >= position;
+    }
+
     /// Runs `then` once the indexes have all that was acknowledged before this call, here or by another leader. A send
     /// is acknowledged before it is indexed. Runs `otherwise` if this node does not lead until then.
     public void whenCertain(Runnable then, Runnable otherwise) {

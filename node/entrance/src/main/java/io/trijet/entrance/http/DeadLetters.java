@@ -7,6 +7,7 @@ import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
 import io.trijet.broker.retry.Redrive;
 import io.trijet.entrance.http.MessageRow.Position;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
@@ -14,35 +15,24 @@ import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
 
 /// The dead letters of a consumer group (messages that exhausted their retries), and their redrive.
 ///
 /// A redrive stores a copy in the group's retry topic, in the same log. Only this group receives it, with its original
 /// topic and a reset attempt count. The dead letter stays. The copy references its dead letter, so the log itself
 /// records every redrive, even across a crash. The caller passes the number of earlier redrives and is rejected if that
-/// number has changed, so a duplicate request redrives only once, unless another node serves it at the same time.
+/// number has changed. The leader rejects a copy that is stored meanwhile (`RedriveGuard`).
 final class DeadLetters {
-    /// Redrives by this node that are safe but may not be in the index yet.
-    private static final int MAX_REMEMBERED = 1000;
+    private static final Duration LOOK_PAUSE = Duration.ofMillis(100);
+    private static final int MAX_LOOKS = 10;
 
     private final ClusterQueries cluster;
     private final MessageLookup lookup;
     private final TopicReader reader;
-    private final ReentrantLock sending = new ReentrantLock();
-    /// The number of redrives of each dead letter. Guarded by `sending`.
-    private final Map<String, Integer> sent = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Integer> eldest) {
-            return size() > MAX_REMEMBERED;
-        }
-    };
 
     DeadLetters(NodeQueries node, ClusterQueries cluster, MessageLookup lookup) {
         this.cluster = cluster;
@@ -59,42 +49,39 @@ final class DeadLetters {
     }
 
     private List<Long> copies(String consumer, FoundMessage letter) {
-        return copies(consumer, letter.id(), letter.uniqueKey().orElse(""), letter.storedAtMillis());
+        return copies(consumer, letter.id(), letter.uniqueKey().orElse(""), letter.storedAtMillis()).stream()
+                .map(FoundMessage::storedAtMillis)
+                .toList();
     }
 
-    /// The times at which the dead letter was redriven. Retries of a redriven message do not count: their attempt
-    /// count is above zero.
-    private List<Long> copies(String consumer, String id, String uniqueKey, long sinceMillis) {
+    /// Retries of a redriven message do not count: their attempt count is above zero.
+    private List<FoundMessage> copies(String consumer, String id, String uniqueKey, long sinceMillis) {
         return lookup.withKey(Names.retryTopic(consumer), uniqueKey, sinceMillis).stream()
                 .map(MessageRow::message)
                 .filter(copy -> copy.tries() == 0 && id.equals(copy.properties().get(PropertyNames.SENT_AGAIN_FROM)))
-                .map(FoundMessage::storedAtMillis)
                 .toList();
     }
 
     /// Sends the dead letter with this id again, if that was done `times` times before.
     RedriveResult sendAgain(String consumer, String id, int times) {
         var letter = find(consumer, id);
-        sending.lock();
-        try {
-            var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
-            int before = Math.max(
-                    sent.getOrDefault(id, 0),
-                    copies(consumer, id, uniqueKey, letter.storeTimestamp()).size());
-            if (before != times)
-                throw new Problem(
-                        409,
-                        "Sent again already",
-                        "the message was redriven " + before + " times, not " + times,
-                        "reload the dead letters before you redrive it again");
-            var copy = send(consumer, id, letter);
-            // A redrive that is not yet safe may be lost with its leader: it counts once it appears in the
-            // log.
-            if (copy.isSafe()) sent.put(id, before + 1);
-            return copy;
-        } finally {
-            sending.unlock();
+        var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
+        var known = copies(consumer, id, uniqueKey, letter.storeTimestamp());
+        // A redrive is acknowledged before its copy is indexed here.
+        for (int looks = 1; known.size() < times && looks < MAX_LOOKS; looks++) {
+            LockSupport.parkNanos(LOOK_PAUSE.toNanos());
+            known = copies(consumer, id, uniqueKey, letter.storeTimestamp());
         }
+        if (known.size() != times) throw repeated("the message was redriven " + known.size() + " times, not " + times);
+        long knownUntil = known.stream()
+                .mapToLong(copy -> MessageId.parse(copy.id()).physicalOffset())
+                .max()
+                .orElse(letter.physicalOffset());
+        return send(consumer, Redrive.fields(consumer, id, letter, knownUntil), letter);
+    }
+
+    private static Problem repeated(String why) {
+        return new Problem(409, "Sent again already", why, "reload the dead letters before you redrive it again");
     }
 
     StoredMessage find(String consumer, String id) {
@@ -109,13 +96,13 @@ final class DeadLetters {
                         "retention may have deleted it, or it is in another group"));
     }
 
-    private RedriveResult send(String consumer, String id, StoredMessage letter) {
+    private RedriveResult send(String consumer, Fields fields, StoredMessage letter) {
         var topic = Names.retryTopic(consumer);
         var shard = cluster.shardName(ClusterQueries.shardOf(letter.physicalOffset()));
         var answer = cluster.send(
                         shard,
                         RequestCode.SEND_MESSAGE,
-                        Redrive.fields(consumer, id, letter),
+                        fields,
                         letter.body(),
                         letter.bornHost().toAddress())
                 .orElseThrow(() -> new Problem(
@@ -123,6 +110,7 @@ final class DeadLetters {
                         "Outcome not known",
                         "the leader of " + shard + " did not respond, so the message may or may not have been redriven",
                         "reload the dead letters: they show which were redriven"));
+        if (answer.code() == ResponseCode.ILLEGAL_OPERATION) throw repeated(String.valueOf(answer.remark()));
         boolean isSafe = answer.code() == ResponseCode.SUCCESS;
         if (!isSafe && !isStored(answer))
             throw new Problem(

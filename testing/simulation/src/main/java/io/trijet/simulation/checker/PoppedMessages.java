@@ -197,6 +197,13 @@ public final class PoppedMessages {
         });
     }
 
+    /// Checks that requests to redrive a dead letter for the first time have stored one copy at most.
+    public static void checkRedrivenOnce(ReplicaContents copies, Consumer<String> violated) {
+        copies.redrives().forEach((letter, count) -> {
+            if (count > 1) violated.accept("dead letter " + letter + " was redriven " + count + " times");
+        });
+    }
+
     /// The number of redriven messages that the group was given.
     public long redrivenCount() {
         return stories.entrySet().stream()

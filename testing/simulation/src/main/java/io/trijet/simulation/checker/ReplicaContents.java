@@ -16,6 +16,7 @@ public final class ReplicaContents {
     private final SortedMap<String, Long> starts = new TreeMap<>();
     private final SortedMap<String, Long> topicStarts = new TreeMap<>();
     private final List<LoggedStart> loggedStarts = new ArrayList<>();
+    private final SortedMap<String, Integer> redrives = new TreeMap<>();
     private String logDigest = "";
 
     /// A record at `position` of the broker's log that allows the log to begin at `start`.
@@ -27,6 +28,16 @@ public final class ReplicaContents {
 
     public void add(QueueId queue, ClientCall.Message message) {
         messages.computeIfAbsent(queue, _ -> new ArrayList<>()).add(message);
+    }
+
+    /// The log has one more copy of the dead letter with this id.
+    public void redriven(String letter) {
+        redrives.merge(letter, 1, Integer::sum);
+    }
+
+    /// The number of copies by the id of their dead letter.
+    SortedMap<String, Integer> redrives() {
+        return redrives;
     }
 
     /// Messages of the queue take so many bytes more.

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.send;
+
+import io.trijet.protocol.Request;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.name.Names;
+import io.trijet.shard.index.MessageKeys;
+import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.message.MessageFinder;
+import io.trijet.shard.request.Exchange;
+import io.trijet.storage.Log;
+import io.trijet.storage.index.KeyIndex;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Rejects the redrive of a dead letter if the log has a copy of it that the operator has not seen. So a request that
+/// arrives twice, on any nodes, stores one copy.
+///
+/// Owned by the shard's lane. Copies are found by their unique key; those of this term also until they are indexed.
+public final class RedriveGuard {
+    /// Header field of a redrive: the position in the log of the newest known copy, or else of the dead letter.
+    public static final String KNOWN_UNTIL = "trijetRedriveAfter";
+
+    private static final int MAX_HITS = 64;
+
+    private record Appended(long term, long end) {}
+
+    private final ShardLeadership leadership;
+    private final Log log;
+    private final KeyIndex keys;
+    private final MessageFinder finder;
+
+    /// By the id of the dead letter.
+    private final Map<String, Appended> unindexed = new HashMap<>();
+
+    public RedriveGuard(ShardLeadership leadership, Log log, KeyIndex keys, MessageFinder finder) {
+        this.leadership = leadership;
+        this.log = log;
+        this.keys = keys;
+        this.finder = finder;
+    }
+
+    static boolean isRedrive(Request.Send send) {
+        return send.producerGroup().equals(Names.OPERATOR_PRODUCER) && Names.isRetryTopic(send.topic());
+    }
+
+    /// Nodes of earlier versions send no `KNOWN_UNTIL`, and are not checked.
+    Optional<Response> rejection(Request.Send redrive, Exchange exchange) {
+        var known = exchange.request().fields().get(KNOWN_UNTIL);
+        if (known == null) return Optional.empty();
+        if (!known.matches("[0-9]{1,18}"))
+            return reject(ResponseCode.INVALID_PARAMETER, KNOWN_UNTIL + " is not a position");
+        if (!leadership.isTermSafe())
+            return reject(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
+        forgetIndexed();
+        boolean isRepeated = unindexed.containsKey(letter(redrive)) || hasCopyAfter(redrive, Long.parseLong(known));
+        return isRepeated
+                ? reject(ResponseCode.ILLEGAL_OPERATION, "the dead letter has just been redriven")
+                : Optional.empty();
+    }
+
+    /// The copy is the last record of the log.
+    void appended(Request.Send redrive) {
+        forgetIndexed();
+        unindexed.put(letter(redrive), new Appended(leadership.term(), log.end()));
+    }
+
+    private void forgetIndexed() {
+        unindexed.values().removeIf(copy -> copy.term != leadership.term() || leadership.hasIndexed(copy.end));
+    }
+
+    private boolean hasCopyAfter(Request.Send redrive, long position) {
+        var key = redrive.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
+        try {
+            return keys.query(MessageKeys.indexed(redrive.topic(), key), MAX_HITS, 0, Long.MAX_VALUE).stream()
+                    .filter(hit -> hit.position() > position)
+                    .flatMap(hit -> finder.bytesAt(hit.record(), hit.position()).stream())
+                    .anyMatch(message -> isCopyOf(letter(redrive), message));
+        } catch (IOException e) {
+            throw new UncheckedIOException("redrive of " + letter(redrive), e);
+        }
+    }
+
+    /// Retries of a copy name the same dead letter, but have attempts.
+    private static boolean isCopyOf(String letter, MemorySegment stored) {
+        var message = MessageCodec.decode(stored, 0);
+        return message.reconsumeTimes() == 0
+                && message.properties().get(PropertyNames.SENT_AGAIN_FROM).equals(Optional.of(letter));
+    }
+
+    private static String letter(Request.Send redrive) {
+        return redrive.properties().get(PropertyNames.SENT_AGAIN_FROM).orElse("");
+    }
+
+    private static Optional<Response> reject(int code, String why) {
+        return Optional.of(Response.reject(code, why));
+    }
+}
