@@ -110,9 +110,11 @@ final class MappedReads {
         if (record >= end) throw new IllegalArgumentException("record " + record + " past written end " + end);
         var segment = at(record, end);
         // Usually the record ends with the wanted message.
-        var piece = piece(position + length - record);
+        long likely = Math.clamp(
+                RecordLayout.aligned(position + length - record), RecordLayout.HEADER_BYTES, MAX_PIECE_BYTES);
+        var piece = buffers.take(likely);
         try {
-            var found = check(segment, record, Math.min(end, segment.end()) - record, piece);
+            var found = check(segment, record, Math.min(end, segment.end()) - record, piece, likely);
             boolean inside = position >= record + RecordLayout.HEADER_BYTES
                     && length >= 0
                     && position + length <= record + found.length();
@@ -127,10 +129,6 @@ final class MappedReads {
         } finally {
             buffers.giveBack(piece);
         }
-    }
-
-    private MemorySegment piece(long likelyBytes) {
-        return buffers.take(Math.clamp(RecordLayout.aligned(likelyBytes), RecordLayout.HEADER_BYTES, MAX_PIECE_BYTES));
     }
 
     private static LogView lend(Segment segment, long record, long position, int length) throws CorruptRecordException {
@@ -153,9 +151,10 @@ final class MappedReads {
     /// The checksum that the record at `position` follows, from its header.
     int chainAt(long position) throws CorruptRecordException {
         var segment = at(position, writtenEnd);
-        var piece = piece(0);
+        long room = Math.min(writtenEnd, segment.end()) - position;
+        var piece = buffers.take(RecordLayout.HEADER_BYTES);
         try {
-            return check(segment, position, Math.min(writtenEnd, segment.end()) - position, piece)
+            return check(segment, position, room, piece, RecordLayout.HEADER_BYTES)
                     .previous();
         } finally {
             buffers.giveBack(piece);
@@ -166,17 +165,19 @@ final class MappedReads {
     private record Sound(int length, int previous) {}
 
     /// Checks the record at `position` against its checksum, a piece at a time. `piece` then holds the last
-    /// piece, or all of it.
-    private static Sound check(Segment segment, long position, long room, MemorySegment piece)
+    /// piece, or all of it. The record has `leastBytes` or more. Nothing after it is read: that may be unreadable.
+    private static Sound check(Segment segment, long position, long room, MemorySegment piece, long leastBytes)
             throws CorruptRecordException {
-        long read = Math.min(room, piece.byteSize());
-        read(segment, position, position, piece.asSlice(0, read));
+        long first = Math.min(room, leastBytes);
+        read(segment, position, position, piece.asSlice(0, first));
         var fault = RecordCheck.header(piece, 0, room, position);
         if (fault.isPresent()) throw new CorruptRecordException(position, fault.get());
         int length = RecordLayout.length(piece, 0);
         int stored = RecordLayout.crc(piece, 0);
         int previous = RecordLayout.previous(piece, 0);
         long size = RecordLayout.aligned(length);
+        long read = Math.min(size, piece.byteSize());
+        if (read > first) read(segment, position, position + first, piece.asSlice(first, read - first));
         var crc = new CRC32C();
         crc.update(piece.asSlice(0, RecordLayout.BEFORE_CRC_BYTES).asByteBuffer());
         long from = RecordLayout.AFTER_CRC;

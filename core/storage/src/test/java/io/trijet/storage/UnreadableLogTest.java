@@ -157,6 +157,18 @@ final class UnreadableLogTest {
     }
 
     @Test
+    void a_sound_record_before_an_unreadable_sector_can_be_read() throws IOException {
+        spoil(3 * SECTOR);
+        long record = positions.get(1);
+        fixture.on(() -> {
+            assertThat(log.pointAt(record).position()).isEqualTo(record);
+            try (var view = log.read(record, record + RecordLayout.HEADER_BYTES, 4)) {
+                assertThat(LogFixture.text(2)).startsWith(LogFixture.string(view.bytes()));
+            }
+        });
+    }
+
+    @Test
     void damage_that_is_given_up_ends_the_log_before_an_unreadable_sector() throws IOException {
         long last = log.end() - log.end() % LogFixture.SEGMENT_BYTES;
         for (long sector = last; sector < log.end(); sector += SECTOR) {
