@@ -39,8 +39,7 @@ final class BrokenTail {
         return end;
     }
 
-    /// The same within the segment of `start`.
-    long endInSegment(long start) throws IOException {
+    private long endInSegment(long start) throws IOException {
         long stop = start + files.available(start);
         long end = start;
         for (long at = start; at < stop && at - end < GAP_BYTES; at = sectorEnd(at)) {
@@ -52,40 +51,48 @@ final class BrokenTail {
 
     /// True if writes that never reached the disk explain the bad record.
     boolean isTorn() throws IOException {
-        long fileEnd = from + files.available(from);
-        if (fileEnd - from < RecordLayout.HEADER_BYTES) return true;
-        long recordEnd = from + checkedLength();
-        if (recordEnd > fileEnd) return true;
-        for (long at = from; at < recordEnd; at = sectorEnd(at)) {
-            if (writtenBytes(at) == 0) return true;
-            if (holdsLaterHeader(at, recordEnd)) return false;
-        }
-        // A process that dies can leave its last write incomplete.
-        return end() < recordEnd;
-    }
-
-    /// How much of the record a torn write can have changed. Only the header if its length cannot be trusted, or if
-    /// the payload consists of zeros anyway.
-    private long checkedLength() throws IOException {
+        long available = files.available(from);
+        if (available < RecordLayout.HEADER_BYTES) return true;
         var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
         files.readWhatIsThere(from, header);
+        long length = trustedLength(header);
+        if (RecordLayout.aligned(length) > available) return true;
+        // The payload of a padding record consists of zeros anyway.
+        boolean isPadding = RecordKind.of(RecordLayout.kind(header, 0)).orElse(null) == RecordKind.PADDING;
+        long recordEnd = from + (isPadding ? RecordLayout.HEADER_BYTES : length);
+        boolean hasHole = false;
+        for (long at = from; at < recordEnd; at = sectorEnd(at)) {
+            if (!canRead(at) || holdsSuccessor(at, recordEnd, RecordLayout.crc(header, 0))) return false;
+            hasHole |= writtenBytes(at) == 0;
+        }
+        // A process that dies can leave its last write incomplete.
+        return hasHole || end() < recordEnd;
+    }
+
+    /// The record's length, or that of a header if the header is obviously wrong.
+    private long trustedLength(MemorySegment header) {
         int length = RecordLayout.length(header, 0);
         boolean isTrusted = RecordLayout.position(header, 0) == from
                 && length >= RecordLayout.HEADER_BYTES
                 && from + length <= files.segmentEnd(from);
-        boolean isPadding = RecordKind.of(RecordLayout.kind(header, 0)).orElse(null) == RecordKind.PADDING;
-        return isTrusted && !isPadding ? length : RecordLayout.HEADER_BYTES;
+        return isTrusted ? length : RecordLayout.HEADER_BYTES;
     }
 
-    /// True if another record begins within this one, in the sector of `at`: this one's length is wrong.
-    private boolean holdsLaterHeader(long at, long recordEnd) throws IOException {
+    /// True if the next record begins within this one, in the sector of `at`: this one's length is wrong.
+    private boolean holdsSuccessor(long at, long recordEnd, int crc) throws IOException {
         long size = Math.min(sectorEnd(at) - at + RecordLayout.HEADER_BYTES, files.available(at));
         var bytes = MemorySegment.ofArray(new byte[(int) size]);
         files.readWhatIsThere(at, bytes);
         long last = Math.min(size - RecordLayout.HEADER_BYTES, recordEnd - at - 1);
-        for (long offset = 0; offset <= last; offset += RecordLayout.ALIGNMENT)
-            if (at + offset > from && RecordLayout.position(bytes, offset) == at + offset) return true;
+        for (long offset = 0; offset <= last; offset += RecordLayout.ALIGNMENT) {
+            boolean isHeader = at + offset > from && RecordLayout.position(bytes, offset) == at + offset;
+            if (isHeader && RecordLayout.previous(bytes, offset) == crc) return true;
+        }
         return false;
+    }
+
+    private boolean canRead(long at) {
+        return SectorSalvage.readUntilUnreadable(files::read, at, sector.asSlice(0, 1)) == 1;
     }
 
     /// The bytes from `at` to the end of its sector, without trailing zeros. All of them if they cannot be read.

@@ -67,7 +67,7 @@ final class Recovery {
         var segments = openSegments(end.position());
         finishRepairing(segments, corruptRanges);
         rewrite(segments, mark.point().position(), end.position());
-        torn |= wipeBehind(segments, end.position());
+        torn |= wipeBehind(segments, end.position(), torn);
         if (torn && damage.isEmpty()) context.meter().add(StorageMetric.TORN_TAILS_DROPPED, 1);
         LOG.info("log recovered start={} mark={} end={} torn={}", history.base(), mark.point(), end, torn);
         moveMark(end);
@@ -314,12 +314,14 @@ final class Recovery {
 
     /// Overwrites everything after the end with zeros. True if there was anything. Writes whole pages, because
     /// a part of an unreadable page cannot be written: if the end lies in such a page, begins at the start of
-    /// its unreadable part.
-    private boolean wipeBehind(Segments segments, long end) throws IOException {
+    /// its unreadable part. After a torn tail it checks the whole segment, because stale bytes would later look
+    /// like damage.
+    private boolean wipeBehind(Segments segments, long end, boolean isTorn) throws IOException {
         var found = segments.at(end);
         if (found.isEmpty()) return false;
         var segment = found.get();
-        long stop = Math.min(segment.end(), SectorSalvage.pageEnd(staleEnd(end)));
+        long near = SectorSalvage.pageEnd(end + Math.max(config.fillAheadBytes(), MIN_VOID_BYTES));
+        long stop = isTorn ? segment.end() : Math.min(segment.end(), near);
         boolean wiped = false;
         var chunk = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
         var zeros = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
@@ -329,19 +331,12 @@ final class Recovery {
             if (!isZero(segment, at, chunk.asSlice(0, bytes), zeros)) {
                 segment.write(at, zeros.asSlice(0, bytes));
                 wiped = true;
+                stop = segment.end();
             }
             at += bytes;
         }
         if (wiped) segment.file().fsync();
         return wiped;
-    }
-
-    /// Stale bytes that stayed would look like damage once the log ends there.
-    private long staleEnd(long end) throws IOException {
-        try (var files = files()) {
-            long usual = end + Math.max(config.fillAheadBytes(), MIN_VOID_BYTES);
-            return usual >= files.segmentEnd(end) ? usual : new BrokenTail(files, usual).endInSegment(usual);
-        }
     }
 
     private static boolean isZero(Segment segment, long position, MemorySegment chunk, MemorySegment zeros) {

@@ -97,6 +97,18 @@ final class BrokenTailTest {
     }
 
     @Test
+    void zeros_in_a_record_do_not_hide_its_unreadable_sector() throws IOException {
+        var fixture = new LogFixture(1);
+        var log = fixture.format();
+        fixture.on(() -> LogFixture.append(log, 1, "\0".repeat(2 * SECTOR) + "x".repeat(SECTOR)));
+        fixture.on(log::write);
+        fixture.kill();
+        fixture.segments().spoil(Segment.name(0), 2 * SECTOR);
+
+        assertThat(fixture.open(LogFixture.TINY, DamagePolicy.REPAIR).damage()).isPresent();
+    }
+
+    @Test
     void a_sector_of_zeros_is_a_torn_write() throws IOException {
         for (long at = firstSector(); at < sample.ends.getLast(); at += SECTOR)
             assertThat(new Crashed()

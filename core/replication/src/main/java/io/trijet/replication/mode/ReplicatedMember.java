@@ -451,7 +451,7 @@ abstract class ReplicatedMember
         if (!local.trouble().isEmpty()) return local.trouble();
         if (local.log().damage().isPresent())
             return "this node has cut off a damaged end of its log: it counts again once it has caught up with a"
-                    + " leader. If no leader can be elected without it, stop it and see 'trijet log accept --help'";
+                    + " leader. If no other node can lead without it, stop it and see 'trijet log accept --help'";
         return remembersAll() ? "" : rollback.why().orElse("");
     }
 
