@@ -121,7 +121,12 @@ final class Features {
                         services.node().cluster().level(),
                         services.traffic(),
                         services.node().site(),
-                        new RedriveGuard(services.leadership(), storage.log(), storage.keys(), storage.finder())),
+                        new RedriveGuard(
+                                services.leadership(),
+                                storage.log(),
+                                storage.queues(),
+                                storage.keys(),
+                                storage.finder())),
                 services.writing().messages(),
                 maker,
                 locks::isConsumedInOrder);

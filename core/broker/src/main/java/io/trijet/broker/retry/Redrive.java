@@ -17,7 +17,7 @@ public final class Redrive {
     private Redrive() {}
 
     /// The fields of a `SEND_MESSAGE` whose body is that of the dead letter. `id` identifies the dead letter in the
-    /// copy. `knownUntil` is the physical offset of its newest known copy, or its own if none is known.
+    /// copy. `knownUntil` is the physical offset of the newest message with its key that the operator has seen.
     public static Fields fields(String group, String id, StoredMessage letter, long knownUntil) {
         return Fields.builder()
                 .add(RedriveGuard.KNOWN_UNTIL, MessageWriter.position(knownUntil))

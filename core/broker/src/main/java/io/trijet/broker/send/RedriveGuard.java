@@ -12,6 +12,7 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.request.Exchange;
 import io.trijet.storage.Log;
+import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.KeyIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +26,7 @@ import java.util.Optional;
 ///
 /// Owned by the shard's lane. Copies are found by their unique key; those of this term also until they are indexed.
 public final class RedriveGuard {
-    /// Header field of a redrive: the position in the log of the newest known copy, or else of the dead letter.
+    /// Header field of a redrive: up to this position its sender knows the messages with the dead letter's key.
     public static final String KNOWN_UNTIL = "trijetRedriveAfter";
 
     private static final int MAX_HITS = 64;
@@ -34,15 +35,18 @@ public final class RedriveGuard {
 
     private final ShardLeadership leadership;
     private final Log log;
+    private final ConsumeQueues queues;
     private final KeyIndex keys;
     private final MessageFinder finder;
 
     /// By the id of the dead letter.
     private final Map<String, Appended> unindexed = new HashMap<>();
 
-    public RedriveGuard(ShardLeadership leadership, Log log, KeyIndex keys, MessageFinder finder) {
+    public RedriveGuard(
+            ShardLeadership leadership, Log log, ConsumeQueues queues, KeyIndex keys, MessageFinder finder) {
         this.leadership = leadership;
         this.log = log;
+        this.queues = queues;
         this.keys = keys;
         this.finder = finder;
     }
@@ -60,7 +64,8 @@ public final class RedriveGuard {
         if (!leadership.isTermSafe())
             return reject(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
         forgetIndexed();
-        boolean isRepeated = unindexed.containsKey(letter(redrive)) || hasCopyAfter(redrive, Long.parseLong(known));
+        boolean isRepeated = unindexed.containsKey(letter(redrive))
+                || hasCopyAfter(redrive, Math.max(Long.parseLong(known), queues.servedFrom(redrive.topic())));
         return isRepeated
                 ? reject(ResponseCode.ILLEGAL_OPERATION, "the dead letter has just been redriven")
                 : Optional.empty();

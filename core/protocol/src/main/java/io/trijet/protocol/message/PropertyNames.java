@@ -49,10 +49,7 @@ public final class PropertyNames {
     public static final String CHECKED_HALF_MESSAGES = "CHECKED_HALF_MESSAGES";
     public static final String TRANSACTION_CHECK_TIMES = "TRANSACTION_CHECK_TIMES";
 
-    public static final String CORRELATION_ID = "CORRELATION_ID";
     public static final String REPLY_TO_CLIENT = "REPLY_TO_CLIENT";
-    public static final String TTL = "TTL";
-    public static final String PUSH_REPLY_TIME = "PUSH_REPLY_TIME";
 
     public static final String REGION = "MSG_REGION";
     public static final String TRACE_ON = "TRACE_ON";

@@ -95,7 +95,6 @@ public final class MemberCodec {
     /// terms is reset.
     static final int MAX_TERMS = 512;
 
-    static final int HEADER_BYTES = 24;
     /// Room for any head: the largest is a hello.
     public static final int MAX_HEAD_BYTES =
             256 + (4 + Voters.MAX_COUNT) * (2 + Membership.MAX_NAME_BYTES) + MAX_TERMS * 16;

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /// The dead letters of a consumer group (messages that exhausted their retries), and their redrive.
 ///
@@ -49,34 +50,39 @@ final class DeadLetters {
     }
 
     private List<Long> copies(String consumer, FoundMessage letter) {
-        return copies(consumer, letter.id(), letter.uniqueKey().orElse(""), letter.storedAtMillis()).stream()
+        return copies(retries(consumer, letter.uniqueKey().orElse("")), letter.id())
                 .map(FoundMessage::storedAtMillis)
                 .toList();
     }
 
+    /// The newest messages with this key in the group's retry topic.
+    private List<MessageRow> retries(String consumer, String uniqueKey) {
+        return lookup.withKey(Names.retryTopic(consumer), uniqueKey);
+    }
+
     /// Retries of a redriven message do not count: their attempt count is above zero.
-    private List<FoundMessage> copies(String consumer, String id, String uniqueKey, long sinceMillis) {
-        return lookup.withKey(Names.retryTopic(consumer), uniqueKey, sinceMillis).stream()
+    private static Stream<FoundMessage> copies(List<MessageRow> retries, String id) {
+        return retries.stream()
                 .map(MessageRow::message)
-                .filter(copy -> copy.tries() == 0 && id.equals(copy.properties().get(PropertyNames.SENT_AGAIN_FROM)))
-                .toList();
+                .filter(copy -> copy.tries() == 0 && id.equals(copy.properties().get(PropertyNames.SENT_AGAIN_FROM)));
     }
 
     /// Sends the dead letter with this id again, if that was done `times` times before.
     RedriveResult sendAgain(String consumer, String id, int times) {
         var letter = find(consumer, id);
         var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
-        var known = copies(consumer, id, uniqueKey, letter.storeTimestamp());
+        var known = retries(consumer, uniqueKey);
         // A redrive is acknowledged before its copy is indexed here.
-        for (int looks = 1; known.size() < times && looks < MAX_LOOKS; looks++) {
+        for (int looks = 1; copies(known, id).count() < times && looks < MAX_LOOKS; looks++) {
             LockSupport.parkNanos(LOOK_PAUSE.toNanos());
-            known = copies(consumer, id, uniqueKey, letter.storeTimestamp());
+            known = retries(consumer, uniqueKey);
         }
-        if (known.size() != times) throw repeated("the message was redriven " + known.size() + " times, not " + times);
+        long before = copies(known, id).count();
+        if (before != times) throw repeated("the message was redriven " + before + " times, not " + times);
         long knownUntil = known.stream()
-                .mapToLong(copy -> MessageId.parse(copy.id()).physicalOffset())
-                .max()
-                .orElse(letter.physicalOffset());
+                .filter(row -> row.position().shard() == ClusterQueries.shardOf(letter.physicalOffset()))
+                .mapToLong(row -> MessageId.parse(row.message().id()).physicalOffset())
+                .reduce(letter.physicalOffset(), Math::max);
         return send(consumer, Redrive.fields(consumer, id, letter, knownUntil), letter);
     }
 

@@ -46,7 +46,7 @@ final class MessageLookup {
                         id.isPresent() ? "no message found at '" + id.get() + "'" : "topic is missing",
                         "specify the topic too: only ids that contain a position (offsetMsgId) work without it"));
         var key = id.or(() -> query.first("key").map(String::strip).filter(text -> !text.isEmpty()));
-        if (key.isPresent()) return page(withKey(topic, key.get(), 0));
+        if (key.isPresent()) return page(withKey(topic, key.get()));
         return page(listed(request, topic), MessageLookup::listed);
     }
 
@@ -91,7 +91,7 @@ final class MessageLookup {
     }
 
     /// The messages of a topic that have this key, or this unique key, the newest first.
-    List<MessageRow> withKey(String topic, String key, long sinceMillis) {
+    List<MessageRow> withKey(String topic, String key) {
         var fields = Fields.of(
                 "topic",
                 topic,
@@ -100,7 +100,7 @@ final class MessageLookup {
                 "maxNum",
                 Integer.toString(MAX_FOUND),
                 "beginTimestamp",
-                Long.toString(sinceMillis),
+                "0",
                 "endTimestamp",
                 Long.toString(Long.MAX_VALUE));
         var shards = node.requiredView().shards();

@@ -45,7 +45,7 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
             return MessageDelivery.trace(
                     consumers.one(group),
                     message,
-                    (topic, key) -> lookup.withKey(topic, key, 0).stream()
+                    (topic, key) -> lookup.withKey(topic, key).stream()
                             .map(MessageRow::message)
                             .toList());
         } catch (InterruptedException _) {
