@@ -3,6 +3,7 @@ package io.trijet.entrance.grpc;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -147,7 +148,12 @@ final class GrpcCall implements Responder {
             int bytes = size(parts);
             if (!connection.limits().hasRoom(bytes))
                 rejectAsBusy("too many responses are waiting to be read (outbound-total); try again");
-            else {
+            else if (method != Method.RECEIVE_MESSAGE
+                    && connection.smallAnswers().fits(stream, bytes)) {
+                // A receive must learn whether its messages have left.
+                markEnded();
+                connection.smallAnswers().add(stream, parts, bytes);
+            } else {
                 var _ = write(parts);
                 end(GrpcHeaders.SUCCESS, bytes);
             }
@@ -180,11 +186,16 @@ final class GrpcCall implements Responder {
         var _ = connection.encoder().writeHeaders(ctx, stream.id(), GrpcHeaders.BEGIN, 0, false, ctx.newPromise());
     }
 
-    /// Protobuf writes straight into the buffer that goes to the socket.
     private ChannelFuture write(List<? extends MessageLite> parts) {
         var ctx = connection.context();
         beginAnswer();
         var bytes = ctx.alloc().ioBuffer(size(parts));
+        encode(parts, bytes);
+        return connection.encoder().writeData(ctx, stream.id(), bytes, 0, false, ctx.newPromise());
+    }
+
+    /// Protobuf writes straight into the buffer that goes to the socket, which must have room.
+    static void encode(List<? extends MessageLite> parts, ByteBuf bytes) {
         try {
             for (var part : parts) {
                 int length = part.getSerializedSize();
@@ -195,10 +206,8 @@ final class GrpcCall implements Responder {
                 bytes.writerIndex(bytes.writerIndex() + length);
             }
         } catch (IOException e) {
-            bytes.release();
             throw new IllegalStateException("a message is longer than its declared size", e);
         }
-        return connection.encoder().writeData(ctx, stream.id(), bytes, 0, false, ctx.newPromise());
     }
 
     /// A client that is still sending is asked to stop once it has the response.

@@ -49,6 +49,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private final Http2Connection.PropertyKey callKey;
     private final SequencedSet<GrpcCall> calls = new LinkedHashSet<>();
     private final ConnectionLimits limits;
+    private final SmallAnswers smallAnswers = new SmallAnswers(this);
     private final Runnable flush = this::flushNow;
     private @Nullable ChannelHandlerContext context;
     private boolean isFlushDue;
@@ -121,7 +122,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
         context = ctx;
         super.handlerAdded(ctx);
-        ctx.pipeline().addFirst(limits);
+        ctx.pipeline().addFirst(limits).addBefore(ctx.name(), null, smallAnswers);
         widen(connection().connectionStream(), CONNECTION_WINDOW_BYTES);
         loop.opened(this);
         ctx.channel().closeFuture().addListener(_ -> {
@@ -154,6 +155,10 @@ final class GrpcConnection extends Http2ConnectionHandler {
 
     ConnectionLimits limits() {
         return limits;
+    }
+
+    SmallAnswers smallAnswers() {
+        return smallAnswers;
     }
 
     /// In the order in which they began.

@@ -18,6 +18,8 @@ import io.trijet.runtime.tls.PortTls;
 import io.trijet.runtime.tls.TlsSettings;
 import io.trijet.session.call.CallService;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +90,12 @@ final class TransportRig implements Clock, AutoCloseable {
                 .build();
         closers.add(channel::shutdownNow);
         return channel;
+    }
+
+    Socket connectRaw() throws IOException {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), address.port());
+        socket.setTcpNoDelay(true);
+        return socket;
     }
 
     void pass(Duration time) {

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.grpc;
+
+import com.google.protobuf.MessageLite;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the small answers of one pass, such as those to sends and acknowledgements, into one buffer. Netty's encoder
+/// takes five buffers and their promises for each. Owned by the connection's loop.
+///
+/// Its header blocks use no dynamic table, so they are valid between any of Netty's. Every other write of the
+/// connection passes this handler and leaves after the collected answers.
+final class SmallAnswers extends ChannelOutboundHandlerAdapter {
+    private static final int MAX_ANSWER_BYTES = 1 << 10;
+    private static final int FIRST_BYTES = 2 << 10;
+    private static final int FULL_BYTES = 14 << 10;
+
+    /// HPACK (RFC 7541) for `GrpcHeaders.BEGIN`: static entry 8, then a literal value for the name of entry 31.
+    private static final byte[] BEGIN =
+            "\u0088\u000f\u0010\u0010application/grpc".getBytes(StandardCharsets.ISO_8859_1);
+
+    /// The same for `GrpcHeaders.SUCCESS`: a literal name and value.
+    private static final byte[] SUCCESS = "\0\u000bgrpc-status\u00010".getBytes(StandardCharsets.ISO_8859_1);
+
+    private static final int FRAMING_BYTES = 3 * Http2CodecUtil.FRAME_HEADER_LENGTH + BEGIN.length + SUCCESS.length;
+
+    private final GrpcConnection connection;
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable ByteBuf collected;
+
+    SmallAnswers(GrpcConnection connection) {
+        this.connection = connection;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+    }
+
+    /// Answers the call with `parts`, which take `bytes`, and closes its stream. Only if it `fits`.
+    void add(Http2Stream stream, List<? extends MessageLite> parts, int bytes) {
+        var ctx = Objects.requireNonNull(context);
+        if (collected != null && collected.readableBytes() >= FULL_BYTES) pass(ctx);
+        if (collected == null) collected = ctx.alloc().ioBuffer(FIRST_BYTES);
+        collected.ensureWritable(FRAMING_BYTES + bytes);
+        frame(collected, BEGIN.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream)
+                .writeBytes(BEGIN);
+        GrpcCall.encode(parts, frame(collected, bytes, Http2FrameTypes.DATA, 0, stream));
+        frame(
+                        collected,
+                        SUCCESS.length,
+                        Http2FrameTypes.HEADERS,
+                        Http2Flags.END_HEADERS | Http2Flags.END_STREAM,
+                        stream)
+                .writeBytes(SUCCESS);
+        try {
+            connection
+                    .encoder()
+                    .flowController()
+                    .incrementWindowSize(connection.connection().connectionStream(), -bytes);
+        } catch (Http2Exception e) {
+            throw new IllegalStateException("a window that shrinks cannot overflow", e);
+        }
+        stream.close();
+        connection.flushSoon();
+    }
+
+    /// A client that has shrunk its header table must be told so by Netty's next header block. A connection that is
+    /// leaving must close after its last answer, which only Netty arranges.
+    boolean fits(Http2Stream stream, int bytes) {
+        var encoder = connection.encoder();
+        var windows = encoder.flowController();
+        return bytes <= MAX_ANSWER_BYTES
+                && stream.state() == Http2Stream.State.HALF_CLOSED_REMOTE
+                && !stream.isHeadersSent()
+                && windows.windowSize(stream) >= bytes
+                && windows.windowSize(connection.connection().connectionStream()) >= bytes
+                && encoder.configuration().headersConfiguration().maxHeaderTableSize()
+                        >= Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE
+                && !connection.connection().goAwaySent()
+                && connection.context().channel().isWritable();
+    }
+
+    private static ByteBuf frame(ByteBuf target, int length, byte type, int flags, Http2Stream stream) {
+        return target.writeMedium(length).writeByte(type).writeByte(flags).writeInt(stream.id());
+    }
+
+    private void pass(ChannelHandlerContext ctx) {
+        var answers = collected;
+        if (answers == null) return;
+        collected = null;
+        // The buffer's capacity, because that is what waits in memory.
+        int bytes = answers.capacity();
+        connection.limits().queued(bytes);
+        ctx.write(answers).addListener(_ -> connection.limits().queued(-bytes));
+    }
+
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        pass(ctx);
+        var _ = ctx.write(message, promise);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        pass(ctx);
+        ctx.flush();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        if (collected != null) collected.release();
+        collected = null;
+    }
+}
