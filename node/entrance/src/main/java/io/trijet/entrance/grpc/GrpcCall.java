@@ -190,7 +190,12 @@ final class GrpcCall implements Responder {
         var ctx = connection.context();
         beginAnswer();
         var bytes = ctx.alloc().ioBuffer(size(parts));
-        encode(parts, bytes);
+        try {
+            encode(parts, bytes);
+        } catch (RuntimeException e) {
+            bytes.release();
+            throw e;
+        }
         return connection.encoder().writeData(ctx, stream.id(), bytes, 0, false, ctx.newPromise());
     }
 

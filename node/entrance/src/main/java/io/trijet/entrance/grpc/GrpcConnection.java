@@ -230,6 +230,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         @Override
         public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
             limits.greeted();
+            smallAnswers.settingsRead(settings);
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// connection passes this handler and leaves after the collected answers.
 final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     private static final int MAX_ANSWER_BYTES = 1 << 10;
-    private static final int FIRST_BYTES = 2 << 10;
     private static final int FULL_BYTES = 14 << 10;
 
     /// HPACK (RFC 7541) for `GrpcHeaders.BEGIN`: static entry 8, then a literal value for the name of entry 31.
@@ -38,6 +38,10 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     private final GrpcConnection connection;
     private @Nullable ChannelHandlerContext context;
     private @Nullable ByteBuf collected;
+    /// What the last buffer held: the size of the next one.
+    private int lastBytes;
+
+    private boolean hasDefaultTable = true;
 
     SmallAnswers(GrpcConnection connection) {
         this.connection = connection;
@@ -52,11 +56,17 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     void add(Http2Stream stream, List<? extends MessageLite> parts, int bytes) {
         var ctx = Objects.requireNonNull(context);
         if (collected != null && collected.readableBytes() >= FULL_BYTES) pass(ctx);
-        if (collected == null) collected = ctx.alloc().ioBuffer(FIRST_BYTES);
+        if (collected == null) collected = ctx.alloc().ioBuffer(Math.max(lastBytes, FRAMING_BYTES + bytes));
         collected.ensureWritable(FRAMING_BYTES + bytes);
         frame(collected, BEGIN.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream)
                 .writeBytes(BEGIN);
-        GrpcCall.encode(parts, frame(collected, bytes, Http2FrameTypes.DATA, 0, stream));
+        try {
+            GrpcCall.encode(parts, frame(collected, bytes, Http2FrameTypes.DATA, 0, stream));
+        } catch (RuntimeException e) {
+            // The frame is incomplete.
+            connection.closeNow();
+            throw e;
+        }
         frame(
                         collected,
                         SUCCESS.length,
@@ -76,18 +86,21 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         connection.flushSoon();
     }
 
-    /// A client that has shrunk its header table must be told so by Netty's next header block. A connection that is
-    /// leaving must close after its last answer, which only Netty arranges.
+    /// A new size of the header table must be confirmed in the next header block, which only Netty does.
+    void settingsRead(Http2Settings settings) {
+        var size = settings.headerTableSize();
+        hasDefaultTable &= size == null || size == Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE;
+    }
+
+    /// A connection that is leaving must close after its last answer, which only Netty arranges.
     boolean fits(Http2Stream stream, int bytes) {
-        var encoder = connection.encoder();
-        var windows = encoder.flowController();
+        var windows = connection.encoder().flowController();
         return bytes <= MAX_ANSWER_BYTES
                 && stream.state() == Http2Stream.State.HALF_CLOSED_REMOTE
                 && !stream.isHeadersSent()
                 && windows.windowSize(stream) >= bytes
                 && windows.windowSize(connection.connection().connectionStream()) >= bytes
-                && encoder.configuration().headersConfiguration().maxHeaderTableSize()
-                        >= Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE
+                && hasDefaultTable
                 && !connection.connection().goAwaySent()
                 && connection.context().channel().isWritable();
     }
@@ -100,6 +113,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         var answers = collected;
         if (answers == null) return;
         collected = null;
+        lastBytes = answers.readableBytes();
         // The buffer's capacity, because that is what waits in memory.
         int bytes = answers.capacity();
         connection.limits().queued(bytes);

@@ -9,7 +9,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
 import static io.netty.handler.codec.http2.Http2FrameTypes.PING;
 import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
 import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.grpc.wire.Code;
@@ -37,7 +37,7 @@ final class SmallAnswersTest {
     private static final int HEADER_TABLE_SIZE = 1;
     private static final int INITIAL_WINDOW_SIZE = 4;
 
-    private record Frame(int type, int flags, byte[] payload) {}
+    private record Frame(int type, int flags, String payload) {}
 
     private final BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
     private final TransportRig rig = new TransportRig(Duration.ofMinutes(10), true, this::open);
@@ -79,13 +79,13 @@ final class SmallAnswersTest {
             int head = in.readInt();
             int flags = in.readUnsignedByte();
             in.skipNBytes(Integer.BYTES);
-            var frame = new Frame(head & 0xFF, flags, in.readNBytes(head >>> 8));
+            var frame = new Frame(head & 0xFF, flags, new String(in.readNBytes(head >>> 8), ISO_8859_1));
             for (int type : types) if (frame.type == type) return frame;
         }
     }
 
     private void greet(int setting, int value) throws IOException {
-        socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
+        socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(ISO_8859_1));
         var settings = ByteBuffer.allocate(6).putShort((short) setting).putInt(value);
         write(SETTINGS, 0, 0, settings.array());
     }
@@ -99,7 +99,7 @@ final class SmallAnswersTest {
         for (int i = 0; i < headers.length; i++) {
             if (i % 2 == 0) block.write(0);
             block.write(headers[i].length());
-            block.writeBytes(headers[i].getBytes(US_ASCII));
+            block.writeBytes(headers[i].getBytes(ISO_8859_1));
         }
         stream += 2;
         write(HEADERS, END_HEADERS, stream, block.toByteArray());
@@ -113,7 +113,7 @@ final class SmallAnswersTest {
         for (int pings = 0; pings < 2; pings++) {
             write(PING, 0, 0, new byte[8]);
             for (var frame = next(DATA, PING); frame.type == DATA; frame = next(DATA, PING))
-                bytes += frame.payload.length;
+                bytes += frame.payload.length();
         }
         return bytes;
     }
@@ -150,7 +150,7 @@ final class SmallAnswersTest {
         greet(HEADER_TABLE_SIZE, 0);
         call();
 
-        assertThat(next(HEADERS).payload[0]).isEqualTo((byte) 0x20);
+        assertThat(next(HEADERS).payload.codePointAt(0)).isEqualTo(0x20);
     }
 
     @Test
@@ -158,7 +158,7 @@ final class SmallAnswersTest {
         greet(INITIAL_WINDOW_SIZE, DEFAULT_WINDOW_SIZE);
         for (int i = 0; i < 2; i++) {
             call();
-            assertThat(next(HEADERS, DATA).payload).as("literal").endsWith("application/grpc".getBytes(US_ASCII));
+            assertThat(next(HEADERS, DATA).payload).as("literal").endsWith("application/grpc");
             assertThat(next(HEADERS, DATA).type).isEqualTo(DATA);
             assertThat(next(HEADERS, DATA).flags).isEqualTo(END_HEADERS | END_STREAM);
         }
