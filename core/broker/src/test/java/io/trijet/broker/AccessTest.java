@@ -105,6 +105,23 @@ final class AccessTest {
         }
     }
 
+    /// It begins at the feature level that has no users, and would tell everybody that their user does not exist.
+    @Test
+    void a_node_on_a_new_disk_lets_nobody_in_before_it_has_read_the_log() {
+        var world = ConsumerWorld.configured(ReplicationMode.RAFT, 3, settings -> settings.with(enforcing()));
+        world.node(1).kill();
+        world.node(2).kill();
+        var replaced = world.node(0);
+        replaced.replaceDisk();
+        world.world.runFor(Duration.ofSeconds(5).toNanos());
+        assertThat(replaced.broker().access().tooEarly()).get().asString().contains("not loaded the cluster's users");
+
+        world.node(1).start();
+        world.node(2).start();
+        world.world.runFor(Duration.ofSeconds(10).toNanos());
+        assertThat(replaced.broker().access().tooEarly()).isEmpty();
+    }
+
     private static AccessSettings enforcing() {
         return new AccessSettings(AccessMode.ENFORCING, SECRETS, Optional.of(ADMIN), true, 10);
     }

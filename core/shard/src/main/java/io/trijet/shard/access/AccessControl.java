@@ -106,10 +106,10 @@ public final class AccessControl {
     }
 
     /// A node that was away would let users in who were revoked meanwhile. Before an upgrade is finished there are
-    /// none.
+    /// none, but a node on a new disk learns the feature level only from the log.
     private boolean knowsUsers() {
         boolean isAwaited = settings.mode() != AccessMode.DISABLED
-                && level.rejection("users").isEmpty();
+                && (level.rejection("users").isEmpty() || !catalog.showsAnyRecord());
         return catalog.isKnown() && (catalog.isCurrent() || !isAwaited);
     }
 

@@ -16,7 +16,7 @@ public final class SharedCatalog {
     private volatile boolean current;
     private volatile boolean isNeededCurrent;
     private long position;
-    private long shownEnd;
+    private volatile long shownEnd;
     private long requiredEnd = Long.MAX_VALUE;
     private int lapses;
     private boolean isVoid;
@@ -30,6 +30,11 @@ public final class SharedCatalog {
     /// exist. Any thread.
     public boolean isKnown() {
         return known;
+    }
+
+    /// False on a new disk until the first records have arrived. Any thread.
+    public boolean showsAnyRecord() {
+        return shownEnd > 0;
     }
 
     /// False until all is shown that was safe in the cluster when this node began, or was last cut off. Any thread.
