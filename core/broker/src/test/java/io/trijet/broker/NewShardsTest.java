@@ -43,8 +43,8 @@ final class NewShardsTest {
         create("ordered", "+message.type=FIFO");
     }
 
-    private void create(String topic, String attributes) {
-        var fields = Fields.builder()
+    private static Fields topic(String topic, String attributes) {
+        return Fields.builder()
                 .add("topic", topic)
                 .add("defaultTopic", "TBW102")
                 .add("readQueueNums", 2)
@@ -53,6 +53,10 @@ final class NewShardsTest {
                 .add("topicFilterType", "SINGLE_TAG")
                 .add("attributes", attributes)
                 .build();
+    }
+
+    private void create(String topic, String attributes) {
+        var fields = topic(topic, attributes);
         for (int shard = 0; shard < 3; shard++)
             assertThat(new TestClient(cluster, cluster.node(0), shard)
                             .ask(RequestCode.UPDATE_AND_CREATE_TOPIC, fields)
@@ -139,6 +143,19 @@ final class NewShardsTest {
         assertThat(permissions(0, "plain")).containsEntry("broker-e", 4);
         cluster.pass(Duration.ofSeconds(6));
         assertThat(permissions(0, "plain")).containsEntry(NEW, 6).containsEntry("broker-e", 6);
+    }
+
+    @Test
+    void a_topic_that_is_changed_while_it_opens_stays_on_it() {
+        assertThat(rejection(NEW)).isEmpty();
+        var operator = new TestClient(cluster, cluster.node(0), 0);
+        while (!has(0, Stage.READABLE)) {
+            operator.send(RequestCode.UPDATE_AND_CREATE_TOPIC, topic("plain", "+reserve.time=87600"));
+            cluster.pass(Duration.ofMillis(1));
+        }
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(permissions(0, "plain")).containsKey(NEW);
     }
 
     @Test

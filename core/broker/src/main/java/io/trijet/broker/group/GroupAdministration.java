@@ -62,7 +62,7 @@ public final class GroupAdministration implements Feature {
         this.changes = changes;
         this.groups = groups;
         this.deletions = deletions;
-        brokers = () -> config.added().open();
+        brokers = () -> config.added().openAfter(machine.state().nodes(config.clusterId()));
     }
 
     @Override

@@ -66,6 +66,10 @@ public final class TopicAdministration implements Feature {
         return machine.state().catalog();
     }
 
+    private List<String> openBrokers() {
+        return config.added().openAfter(machine.state().nodes(config.clusterId()));
+    }
+
     private FifoQueues fifo() {
         return new FifoQueues(config, machine.state());
     }
@@ -82,7 +86,7 @@ public final class TopicAdministration implements Feature {
     }
 
     private BrokerScope scope(Exchange exchange) {
-        return BrokerScope.of(exchange, config.added().open());
+        return BrokerScope.of(exchange, openBrokers());
     }
 
     private void create(CatalogRequest.CreateTopic request, Exchange exchange) {
@@ -109,7 +113,7 @@ public final class TopicAdministration implements Feature {
     /// For a send that found no topic: each broker name that has it keeps it as it is. A FIFO topic never gets
     /// more queues this way.
     private void putWhereMissing(TopicConfig topic, Exchange exchange) {
-        var without = new ArrayList<>(config.added().open());
+        var without = new ArrayList<>(openBrokers());
         without.removeAll(cluster.onEach(topic.name()).keySet());
         if (without.isEmpty()) exchange.answer(Response.ok());
         else if (fifo().isFifo(topic.name()))
@@ -126,7 +130,7 @@ public final class TopicAdministration implements Feature {
         var changed = new ArrayList<TopicConfig>();
         int created = topics.createdCount();
         for (var topic : wanted) {
-            var each = catalog().topicOnEach(config.added().open(), topic.name());
+            var each = catalog().topicOnEach(openBrokers(), topic.name());
             if (each.isEmpty()) created++;
             var inherited = TopicRules.inheritedAttributes(each);
             for (var broker : scope.names()) {
@@ -152,9 +156,7 @@ public final class TopicAdministration implements Feature {
 
     /// A config that all open broker names share also holds for one that is being added. That of a FIFO topic must not.
     private TopicConfig joined(SortedMap<String, TopicConfig> each) {
-        var brokers = TopicConfig.isAnyFifo(each.values())
-                ? config.shards()
-                : config.added().open();
+        var brokers = TopicConfig.isAnyFifo(each.values()) ? config.shards() : openBrokers();
         return PerBroker.join(brokers, each).orElseThrow();
     }
 

@@ -28,6 +28,16 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 : shards.stream().filter(shard -> !coming.contains(shard)).toList();
     }
 
+    /// The same for a change that is appended after `logged`, which may not be safe yet. A shard that this list opens
+    /// has already been given its topics and groups, and the change must keep them.
+    public List<String> openAfter(NodeList logged) {
+        var open = open();
+        return shards.stream()
+                .filter(shard ->
+                        open.contains(shard) || logged.shards(Stage.READABLE).contains(shard))
+                .toList();
+    }
+
     /// Those that this process has yet to open.
     public List<String> lacking() {
         var added = nodes.list().added();
