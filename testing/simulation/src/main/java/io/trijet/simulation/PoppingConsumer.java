@@ -85,7 +85,9 @@ final class PoppingConsumer extends SimulatedApplication {
                 busyNanos = world.nanos();
                 count(messages);
                 if (group.acknowledges()) use(leader, messages);
-                world.after(chance.nextLong(PAUSE_NANOS), this::next);
+                // A filter may leave one message for each pop, of thousands.
+                boolean hurries = isFinishing && group.acknowledges();
+                world.after(chance.nextLong(hurries ? PAUSE_NANOS / 10 : PAUSE_NANOS), this::next);
             }
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.POLLING_TIMEOUT -> world.after(chance.nextLong(PAUSE_NANOS), this::next);
