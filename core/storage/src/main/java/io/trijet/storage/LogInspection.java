@@ -21,12 +21,12 @@ public final class LogInspection {
     /// writing it; the cut itself did not happen then.
     public record Kept(String file, LogPoint from, long bytes, long wallMillis, boolean isWhole) {}
 
-    /// A damaged record below the durable mark.
+    /// A bad record that is no torn write.
     public record Fault(String file, long position, String why) {}
 
     /// Result of checking every record. `records` counts by kind. Records between `mark` and `end` are whole
-    /// but perhaps not durable; the next start keeps them. `damage` is empty if everything below the mark is
-    /// sound.
+    /// but perhaps not durable; the next start keeps them. `damage` is empty if the log is sound or merely
+    /// torn.
     public record Report(
             LogPoint start,
             LogPoint mark,
@@ -102,9 +102,18 @@ public final class LogInspection {
         return record.asSlice(RecordLayout.HEADER_BYTES, RecordLayout.length(record, 0) - RecordLayout.HEADER_BYTES);
     }
 
-    private static Optional<Fault> judge(LogPoint end, LogPoint mark, String why, SegmentFiles files) {
-        if (end.position() >= mark.position()) return Optional.empty();
+    private static Optional<Fault> judge(LogPoint end, LogPoint mark, String why, SegmentFiles files)
+            throws IOException {
+        if (end.position() >= mark.position() && !isDamagedTail(end, files)) return Optional.empty();
         String file = "log/" + Segment.name(files.segmentStart(end.position()));
         return Optional.of(new Fault(file, end.position(), why));
+    }
+
+    /// Reads the record again, since a running node may just have completed it.
+    private static boolean isDamagedTail(LogPoint end, SegmentFiles files) throws IOException {
+        if (new BrokenTail(files, end.position()).isTorn()) return false;
+        try (var again = new RecordScan(files, end)) {
+            return again.step().isPresent();
+        }
     }
 }

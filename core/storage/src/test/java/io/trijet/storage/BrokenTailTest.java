@@ -119,6 +119,22 @@ final class BrokenTailTest {
     }
 
     @Test
+    void an_inspection_reports_damage_but_no_torn_write() throws IOException {
+        long position = firstSector();
+        var name = Segment.name(position - position % LogFixture.SEGMENT_BYTES);
+        var fixture = sample.fixture;
+
+        fixture.segments().rot(name, position % LogFixture.SEGMENT_BYTES, 1);
+        assertThat(LogInspection.verify(fixture.shard(), LogFixture.SEGMENT_BYTES)
+                        .damage())
+                .isPresent();
+        fixture.segments().forget(name, position % LogFixture.SEGMENT_BYTES);
+        assertThat(LogInspection.verify(fixture.shard(), LogFixture.SEGMENT_BYTES)
+                        .damage())
+                .isEmpty();
+    }
+
+    @Test
     void a_log_without_replicas_goes_on_and_saves_the_damaged_tail() throws IOException {
         var log = sample.open(firstSector(), (segments, name, at) -> segments.rot(name, at, 1), DamagePolicy.REFUSE);
 

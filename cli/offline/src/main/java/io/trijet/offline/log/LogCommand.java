@@ -161,7 +161,7 @@ public final class LogCommand {
     @Command(
             name = "verify",
             description = "Checks every record and every file of kept messages; exit code 1 if"
-                    + " such a file, or a record below the durable position, is corrupt.",
+                    + " one is corrupt. An incomplete last write is no corruption.",
             mixinStandardHelpOptions = true)
     int verify(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
@@ -288,7 +288,8 @@ public final class LogCommand {
             description = {
                 "Allows a node to vote again after its next start, although its data directory was restored from"
                         + " an older copy, or it has cut off a damaged end of its log.",
-                "Use it if that has happened to most members, or if the others are permanently lost."
+                "Use it if that has happened to most members, or if the others are permanently lost: on as few"
+                        + " nodes as a majority needs, so that an intact node is elected if there is one."
                         + " Otherwise start the other members: the node fetches the missing messages from them."
             },
             mixinStandardHelpOptions = true)
