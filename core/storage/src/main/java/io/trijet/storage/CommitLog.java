@@ -124,8 +124,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Gives up the lost range of a closed log, on the operator's word that no member has these bytes any more. Its
-    /// member counts again without them. False if there is no such range.
+    /// Discards the lost range of a closed log, because an operator accepts the loss. Its member counts again without
+    /// those bytes. False if there is no such range.
     public static boolean acceptLoss(Disk shard) throws IOException {
         var notes = new RecoveryNotes(shard);
         if (notes.damage().isEmpty()) return false;

@@ -212,7 +212,7 @@ final class Recovery {
     }
 
     /// The mark lags, so a damaged tail may have been acknowledged. A member that forgot it could elect a leader that
-    /// lacks it. A log without replicas can only report it.
+    /// lacks it. A log without replicas can only report it. The tail is saved if the disk has room.
     private void noteDamagedTail(LogPoint good, DamagePolicy policy) throws IOException {
         try (var files = files()) {
             var tail = new BrokenTail(files, good.position());

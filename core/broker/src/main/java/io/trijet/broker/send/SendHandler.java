@@ -172,8 +172,7 @@ public final class SendHandler implements Feature {
         boolean isRetry = Names.isRetryTopic(send.topic());
         var group = isRetry ? Names.groupOf(send.topic()).orElseThrow() : null;
         // An operator's redrive of a dead letter does not imply that the consumer group exists.
-        boolean isToNobody =
-                group != null && send.producerGroup().equals(Names.OPERATOR_PRODUCER) && !groups.exists(group);
+        boolean isToNobody = group != null && RedriveGuard.isRedrive(send) && !groups.exists(group);
         var settings = context.config().settings();
         return new SendRules.Facts(
                 rejection(),

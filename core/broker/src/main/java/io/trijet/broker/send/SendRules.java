@@ -117,7 +117,7 @@ public final class SendRules {
         }
         int max = send.maxReconsumeTimes().orElse(group.maxRetries());
         // An ordered consumer has tried it as often as it may, and older ones do not say so.
-        boolean isGivenUp = facts.isConsumedInOrder() && !send.producerGroup().equals(Names.OPERATOR_PRODUCER);
+        boolean isGivenUp = facts.isConsumedInOrder() && !RedriveGuard.isRedrive(send);
         if (send.reconsumeTimes() > max || isGivenUp) return deadLetterTarget(group, facts);
         if (facts.topic() != null) return new Decision.Accept(facts.topic(), false, send.queueId());
         var topic = TopicConfig.of(send.topic(), Math.max(1, group.retryQueues()), READ_WRITE);
