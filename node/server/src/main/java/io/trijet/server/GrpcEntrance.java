@@ -55,6 +55,11 @@ final class GrpcEntrance {
         return service.map(MessagingService::warnings).orElse(List.of());
     }
 
+    /// Why the node is not ready yet, although it serves the clients that come.
+    Optional<String> preparing() {
+        return port.filter(open -> !open.isPrepared()).map(_ -> "TLS for version 5 clients is being prepared: wait");
+    }
+
     /// Where it listens from now on. The usual port may be another program's: then the node does without.
     Optional<Address> listen(BrokerNode broker, BooleanSupplier isReady) throws IOException {
         if (config.listening().grpc().isEmpty()) return Optional.empty();

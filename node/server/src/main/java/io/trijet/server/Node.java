@@ -177,6 +177,7 @@ public final class Node implements AutoCloseable {
                         .filter(node -> node.serving)
                         .flatMap(Node::broker),
                 () -> waitsFor(handed).or(listener::trouble),
+                () -> Optional.ofNullable(handed.get()).flatMap(node -> node.grpc.preparing()),
                 detector,
                 () -> warnings(tls, lastFailure, registrations, archive, handed));
         var http = new ControlApi(

@@ -90,6 +90,14 @@ class NodeProcessTest {
     }
 
     @Test
+    void a_ready_node_has_shaken_hands_before_its_first_tls_client() throws Exception {
+        ready();
+
+        assertThat(Files.readString(directory.resolve("classes.log")))
+                .contains("sun.security.ssl.Finished$FinishedMessage ");
+    }
+
+    @Test
     void a_node_that_is_asked_to_leave_drains_and_ends_with_0() throws Exception {
         var node = ready();
         node.destroy();

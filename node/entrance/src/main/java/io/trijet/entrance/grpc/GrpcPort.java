@@ -25,11 +25,9 @@ import org.slf4j.LoggerFactory;
 public final class GrpcPort {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcPort.class);
 
-    /// TLS is prepared once the node's own start no longer needs the processor.
-    private static final long PREPARE_AFTER_SECONDS = 5;
-
     private final GrpcTls tls;
     private final Map<EventExecutor, GrpcConnections> connections = new LinkedHashMap<>();
+    private volatile boolean isPrepared;
 
     public GrpcPort(EventLoops loops, CallService service, GrpcTls tls, GrpcLimits limits, Clock clock, Meter meter) {
         this.tls = tls;
@@ -43,11 +41,7 @@ public final class GrpcPort {
         connections.forEach((loop, ofLoop) -> {
             var _ = loop.scheduleWithFixedDelay(ofLoop::look, 1, 1, TimeUnit.SECONDS);
         });
-        var _ = connections
-                .keySet()
-                .iterator()
-                .next()
-                .schedule(this::prepareTls, PREPARE_AFTER_SECONDS, TimeUnit.SECONDS);
+        prepareTls();
         return bound;
     }
 
@@ -60,7 +54,13 @@ public final class GrpcPort {
     private void prepareTls() {
         var _ = tls.prepare().whenComplete((_, failure) -> {
             if (failure != null) LOG.warn("gRPC clients may be unable to connect over TLS: {}", failure.getMessage());
+            isPrepared = true;
         });
+    }
+
+    /// Whether a first TLS handshake would be as quick as later ones, or the attempt to make it so has failed.
+    public boolean isPrepared() {
+        return isPrepared;
     }
 
     private void accept(Channel channel) {

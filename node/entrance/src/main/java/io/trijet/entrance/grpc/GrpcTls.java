@@ -75,9 +75,13 @@ public final class GrpcTls {
         return context;
     }
 
-    /// Builds the context, and shakes hands with it once in memory. Off the event loops.
+    /// Builds the context, and shakes hands with it once in memory. That has a thread of its own, so that the
+    /// handshakes of members do not wait for it.
     CompletableFuture<?> prepare() {
-        return context().thenAcceptAsync(GrpcTls::rehearse, handshakes());
+        return context()
+                .thenAcceptAsync(
+                        GrpcTls::rehearse,
+                        Thread.ofPlatform().name("tls-rehearsal").daemon()::start);
     }
 
     private SslContext build(Optional<NodeCertificate> configured) {

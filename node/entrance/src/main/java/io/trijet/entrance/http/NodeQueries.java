@@ -48,18 +48,21 @@ public final class NodeQueries implements HttpAccess.Users {
 
     private final Supplier<Optional<BrokerNode>> node;
     private final Supplier<Optional<String>> portTrouble;
+    private final Supplier<Optional<String>> preparing;
     private final BlockedLoopDetector loops;
     private final Supplier<List<String>> warnings;
 
     /// `node` is empty until the log is recovered; `portTrouble` says why a port for clients is closed that should be
-    /// open; `warnings` are the process's own.
+    /// open; `preparing` says why the node is not ready although it serves; `warnings` are the process's own.
     public NodeQueries(
             Supplier<Optional<BrokerNode>> node,
             Supplier<Optional<String>> portTrouble,
+            Supplier<Optional<String>> preparing,
             BlockedLoopDetector loops,
             Supplier<List<String>> warnings) {
         this.node = node;
         this.portTrouble = portTrouble;
+        this.preparing = preparing;
         this.loops = loops;
         this.warnings = warnings;
     }
@@ -100,10 +103,11 @@ public final class NodeQueries implements HttpAccess.Users {
         var blocked = loops.trouble();
         if (blocked.isPresent()) return List.of(blocked.get());
         var known = node.get();
-        return Readiness.reasons(
+        var reasons = Readiness.reasons(
                 known.map(BrokerNode::view),
                 known.map(one -> one.leaderless(Readiness.ELECTION)).orElse(Set.of()),
                 portTrouble.get());
+        return reasons.isEmpty() ? preparing.get().stream().toList() : reasons;
     }
 
     /// Why it is not believed that the node's clock is right; empty if it is.

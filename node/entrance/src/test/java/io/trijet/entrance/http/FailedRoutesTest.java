@@ -55,7 +55,7 @@ final class FailedRoutesTest {
         var meter = new Meters(registry);
         loops.failedRequests().countIn(meter);
         tls = NodeTls.open(config.tls(), meter);
-        var queries = new NodeQueries(this::node, Optional::empty, detector, List::of);
+        var queries = new NodeQueries(this::node, Optional::empty, Optional::empty, detector, List::of);
         api = new ControlApi(
                 data, queries, tls, () -> facts, new PrometheusText(registry), meter, loops.failedRequests());
     }
