@@ -45,7 +45,7 @@ final class Backlog {
     }
 
     private CompletableFuture<Void> oldest(long offset) {
-        return parts.source().readOne(from, offset).thenAccept(pulled -> {
+        return parts.source().read(from, offset, 1).thenAccept(pulled -> {
             if (pulled.messages().isEmpty())
                 throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not readable");
             oldestMillis = pulled.messages().getFirst().storeTimestamp();

@@ -50,7 +50,7 @@ record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int 
         return new CopyBatch(List.copyOf(waiting.subList(0, parts.size())), parts, sysFlag);
     }
 
-    private static int compression(StoredMessage message) {
+    static int compression(StoredMessage message) {
         return (message.sysFlag() & MessageSysFlag.COMPRESSED) == 0 ? 0 : message.sysFlag() & COMPRESSION;
     }
 

@@ -17,9 +17,6 @@ public final class Mirror {
     /// So many queues hold messages at a time, each about 1 MiB.
     private static final int QUEUES_AT_ONCE = 64;
     private static final int INTERVALS_BETWEEN_LOOKS = 3;
-    /// An election is waited for.
-    private static final int TRIES = 10;
-    private static final long BETWEEN_TRIES_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
     /// `name` distinguishes mirrors. `topics` and `groups` are comma-separated names that may contain `*`. A
@@ -87,7 +84,7 @@ public final class Mirror {
     /// fails with a `SiteException` if that progress cannot be copied: nobody does it later.
     public CompletableFuture<Void> runOnce() {
         supervise(begin().thenCompose(_ -> Steps.until(this::isCaughtUp))
-                .thenCompose(_ -> patiently(TRIES, () -> copyProgress(true)))
+                .thenCompose(_ -> Steps.patiently(timer, () -> copyProgress(true)))
                 .thenCompose(_ -> Steps.all(copiers(), QueueCopier::commit))
                 .thenRun(() -> end.complete(null)));
         return end;
@@ -102,7 +99,7 @@ public final class Mirror {
 
     private CompletableFuture<Void> begin() {
         var _ = end.whenComplete((_, _) -> copiers().forEach(QueueCopier::stop));
-        return patiently(TRIES, this::look).thenRun(() -> {
+        return Steps.patiently(timer, this::look).thenRun(() -> {
             if (watch.topics().isEmpty()) listener.note("no topic at the source matches yet: " + options.topics);
             long interval = options.interval.toNanos();
             every(INTERVALS_BETWEEN_LOOKS * interval, this::look);
@@ -125,13 +122,6 @@ public final class Mirror {
                                 }))));
     }
 
-    private CompletableFuture<Void> patiently(int tries, Supplier<CompletableFuture<Void>> work) {
-        return Steps.orElse(work.get(), failure -> {
-            if (tries == 1 || failure.kind() == SiteException.Kind.FORBIDDEN) throw failure;
-            return timer.after(BETWEEN_TRIES_NANOS).thenCompose(_ -> patiently(tries - 1, work));
-        });
-    }
-
     private CompletableFuture<Void> look() {
         return looking.take(watch::look);
     }
@@ -150,7 +140,7 @@ public final class Mirror {
     private CompletableFuture<Optional<Boolean>> isCaughtUp() {
         return timer.after(POLL_NANOS).thenCompose(_ -> {
             if (!copiers().stream().allMatch(QueueCopier::isIdle)) return completedFuture(Optional.empty());
-            return patiently(TRIES, this::look)
+            return Steps.patiently(timer, this::look)
                     .thenCompose(_ -> {
                         var unpaired = watch.topics().stream()
                                 .flatMap(topic -> topic.unpaired().stream())

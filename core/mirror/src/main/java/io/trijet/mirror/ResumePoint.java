@@ -92,7 +92,7 @@ final class ResumePoint {
         long offset = originalOffset(copy);
         if (offset < source.begin()) return behind(copy);
         if (offset >= source.end()) return behindNewestThatFits(copies, 2 * index + 1, source);
-        return parts.source().readOne(from, offset).thenCompose(pulled -> {
+        return parts.source().read(from, offset, 1).thenCompose(pulled -> {
             // After a forced recovery the source itself reports where the logs diverged.
             if (pulled.isMoved()) return completedFuture(Math.min(pulled.nextOffset(), offset + 1));
             if (pulled.messages().isEmpty())

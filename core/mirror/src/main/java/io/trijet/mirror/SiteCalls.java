@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// Routes requests to the name servers of one cluster and to the leaders of its broker names. It looks up leaders on
 /// demand, and evicts a cached leader after a failure.
@@ -28,6 +29,7 @@ final class SiteCalls {
     private static final long NAME_SERVER_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final MirrorSite site;
+    private final Function<ClusterInfo, List<BrokerAddresses>> chosen;
     private final SortedMap<String, Address> leaders = new TreeMap<>();
     private CompletableFuture<List<String>> asking = completedFuture(List.of());
     private int nameServer;
@@ -38,7 +40,21 @@ final class SiteCalls {
     }
 
     SiteCalls(MirrorSite site) {
+        this(site, ClusterInfo::ownBrokers);
+    }
+
+    private SiteCalls(MirrorSite site, Function<ClusterInfo, List<BrokerAddresses>> chosen) {
         this.site = site;
+        this.chosen = chosen;
+    }
+
+    /// For two clusters that share name servers: every broker name that they list, except those of the other cluster.
+    static SiteCalls toAllBut(Set<String> others, MirrorSite site) {
+        return new SiteCalls(
+                site,
+                info -> info.brokers().stream()
+                        .filter(broker -> !others.contains(broker.brokerName()))
+                        .toList());
     }
 
     List<Address> nameServers() {
@@ -69,16 +85,14 @@ final class SiteCalls {
 
     private List<String> learn(ClusterInfo info) {
         leaders.clear();
-        for (var broker : info.ownBrokers()) {
+        var brokers = chosen.apply(info);
+        for (var broker : brokers) {
             var leader = broker.addresses().get(0L);
             if (leader != null) leaders.put(broker.brokerName(), Address.parse(leader));
         }
         if (leaders.isEmpty()) throw new SiteException(SiteException.Kind.BUSY, "no broker name has a leader");
-        if (leaders.size() < info.ownBrokers().size()) turnToNextNameServer();
-        return info.ownBrokers().stream()
-                .map(BrokerAddresses::brokerName)
-                .sorted()
-                .toList();
+        if (leaders.size() < brokers.size()) turnToNextNameServer();
+        return brokers.stream().map(BrokerAddresses::brokerName).sorted().toList();
     }
 
     <T> CompletableFuture<T> nameServer(Address address, int code, Fields fields, Reading<T> reading) {

@@ -3,7 +3,9 @@ package io.trijet.mirror;
 
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageQueue;
@@ -16,6 +18,7 @@ import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,8 +44,8 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
         return pull(queue, offset, MAX_MESSAGES, 0);
     }
 
-    CompletableFuture<Pulled> readOne(MessageQueue queue, long offset) {
-        return pull(queue, offset, 1, 0);
+    CompletableFuture<Pulled> read(MessageQueue queue, long offset, int maxCount) {
+        return pull(queue, offset, maxCount, 0);
     }
 
     /// Waits some seconds if there is nothing from there on yet.
@@ -89,27 +92,35 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
         // A batch is larger than its message, which may be as large as the destination allows.
         boolean isBatch = batch.parts().size() > 1;
         var properties = (isBatch ? MessageProperties.NONE : first.properties()).with(PropertyNames.WAIT, "true");
-        var fields = Fields.builder()
-                .add("a", reader)
-                .add("b", queue.topic())
-                .add("c", Names.TEMPLATE_TOPIC)
-                .add("d", 1)
-                .add("e", queue.queueId())
-                .add("f", batch.sysFlag())
-                .add("g", nowMillis)
-                .add("h", first.flag())
-                .add("i", properties.encodedText())
-                .add("j", 0)
-                .add("k", false)
-                .add("m", isBatch)
-                .add("n", queue.brokerName());
-        var body = isBatch ? BatchBody.encode(batch.parts()) : first.body();
+        return send(
+                queue.brokerName(),
+                new Request.Send(
+                        reader,
+                        queue.topic(),
+                        Names.TEMPLATE_TOPIC,
+                        1,
+                        queue.queueId(),
+                        batch.sysFlag(),
+                        nowMillis,
+                        first.flag(),
+                        properties,
+                        0,
+                        OptionalInt.empty(),
+                        isBatch,
+                        isBatch ? BatchBody.encode(batch.parts()) : first.body()));
+    }
+
+    CompletableFuture<Long> send(String broker, Request.Send send) {
         var call = new MirrorLink.Call(
-                isBatch ? RequestCode.SEND_BATCH_MESSAGE : RequestCode.SEND_MESSAGE_V2,
-                fields.build(),
-                body,
-                SiteCalls.TIMEOUT_NANOS + body.byteSize() * NANOS_PER_BYTE);
-        return calls.leader(queue.brokerName(), call, Set.of(), answer -> SiteCalls.number(answer, "queueOffset"));
+                send.isBatch() ? RequestCode.SEND_BATCH_MESSAGE : RequestCode.SEND_MESSAGE_V2,
+                Fields.builder()
+                        .addAll(RequestEncoder.frame(send).fields())
+                        .add("k", false)
+                        .add("n", broker)
+                        .build(),
+                send.body(),
+                SiteCalls.TIMEOUT_NANOS + send.body().byteSize() * NANOS_PER_BYTE);
+        return calls.leader(broker, call, Set.of(), answer -> SiteCalls.number(answer, "queueOffset"));
     }
 
     CompletableFuture<Long> end(MessageQueue queue) {

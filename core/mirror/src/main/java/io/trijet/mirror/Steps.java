@@ -3,6 +3,7 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,10 @@ import java.util.function.Supplier;
 
 /// Loops and branches over asynchronous work. Loops neither grow the stack nor retain earlier iterations.
 final class Steps {
+    /// With these an election is waited for.
+    private static final int TRIES = 10;
+    private static final long BETWEEN_TRIES_NANOS = Duration.ofSeconds(1).toNanos();
+
     private Steps() {}
 
     static CompletableFuture<Void> done() {
@@ -53,6 +58,25 @@ final class Steps {
         var begun = items.stream().map(work).toList();
         return CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> begun.stream().map(CompletableFuture::join).toList());
+    }
+
+    /// One after the other, until one fails.
+    static <T> CompletableFuture<Void> inTurn(List<T> items, Function<T, CompletableFuture<?>> work) {
+        var left = items.iterator();
+        return during(left::hasNext, () -> work.apply(left.next()));
+    }
+
+    /// Repeats `work` a few times after a `SiteException`, unless it lacks permission.
+    static <T> CompletableFuture<T> patiently(MirrorTimer timer, Supplier<CompletableFuture<T>> work) {
+        return patiently(TRIES, timer, work);
+    }
+
+    private static <T> CompletableFuture<T> patiently(
+            int tries, MirrorTimer timer, Supplier<CompletableFuture<T>> work) {
+        return orElse(work.get(), failure -> {
+            if (tries == 1 || failure.kind() == SiteException.Kind.FORBIDDEN) throw failure;
+            return timer.after(BETWEEN_TRIES_NANOS).thenCompose(_ -> patiently(tries - 1, timer, work));
+        });
     }
 
     /// Goes on with `instead` after a `SiteException`.

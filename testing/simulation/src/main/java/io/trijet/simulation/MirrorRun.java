@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /// Runs one seed with `Fault.MIRROR`: two clusters with their own faults, and applications that use the first, switch
 /// over to the second, and switch back. Each switch is either planned, as the manual describes, or the site is lost
-/// with the messages that were not mirrored yet. Both topics grow meanwhile.
+/// with the messages that were not mirrored yet. Both topics grow meanwhile. A third of the seeds also copy dead
+/// letters, as a takeover does.
 ///
 /// At the end `MirrorKeepsAll` checks both directions. Each group must have consumed every message at one of the sites,
 /// and then have nothing left to read at the other.
@@ -58,6 +59,7 @@ final class MirrorRun {
     private final MirroredSite second;
     private final SimulatedMirror there;
     private final SimulatedMirror back;
+    private final Optional<TakenOverDeadLetters> deadLetters;
     private final MirroredProducer moving;
     /// Sends to the site where the others are not, if mirrors run in both directions.
     private final MirroredProducer local;
@@ -68,12 +70,20 @@ final class MirrorRun {
         this.world = world;
         this.plan = plan;
         chance = world.random("two sites");
-        var machines = List.of(new NodeId("there"), new NodeId("back"));
+        boolean hasTakeover = world.random("takeover").nextInt(3) == 0;
+        var machines = Stream.of("there", "back", "takeover")
+                .limit(hasTakeover ? 3 : 2)
+                .map(NodeId::new)
+                .toList();
         var cluster = new SimulatedCluster(world, plan, situations, this::violated);
         first = new MirroredSite("A", cluster, machines);
         second = new MirroredSite("B", cluster.another('s', "second", plan.secondSite(chance)), machines);
         there = new SimulatedMirror(machines.getFirst(), first, second, history, this::violated);
-        back = new SimulatedMirror(machines.getLast(), second, first, history, this::violated);
+        back = new SimulatedMirror(machines.get(1), second, first, history, this::violated);
+        deadLetters = Optional.of(machines.getLast())
+                .filter(_ -> hasTakeover)
+                .map(machine -> new SimulatedMirror(machine, first, second, history, this::violated))
+                .map(copier -> new TakenOverDeadLetters(first, second, copier, this::violated));
         moving = new MirroredProducer("moving", world, history);
         local = new MirroredProducer("local", world, history);
         groups = Stream.of(MirroredGroup.Kind.values())
@@ -119,6 +129,7 @@ final class MirrorRun {
         second.form();
         first.create(plan.queues(), groups.stream().map(group -> GroupConfig.named(group.name())));
         if (chance.nextBoolean()) second.create(1 + chance.nextInt(3), Stream.empty());
+        deadLetters.ifPresent(TakenOverDeadLetters::start);
         first.startFaults();
         second.startFaults();
         work(first, second, there, back);
@@ -195,6 +206,7 @@ final class MirrorRun {
         for (var site : List.of(first, second)) site.repair();
         there.repair();
         back.repair();
+        deadLetters.ifPresent(TakenOverDeadLetters::repair);
     }
 
     private void judge() {
@@ -204,6 +216,7 @@ final class MirrorRun {
         first.demand("late sends arrive", () -> there.isQuiet() && back.isQuiet());
         // Delayed messages come, sends that were given up end, and routes name the last queues.
         world.runFor(4 * RunPlan.SECOND);
+        deadLetters.ifPresent(TakenOverDeadLetters::judge);
         finish(back);
         finish(there);
         var atFirst = first.readAll();

@@ -12,6 +12,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
 import io.trijet.simulation.checker.MirrorHistory;
 import io.trijet.simulation.checker.QueueId;
@@ -202,14 +203,18 @@ final class MirroredSite {
 
     List<MirrorHistory.Stored> readAll() {
         var all = new ArrayList<MirrorHistory.Stored>();
-        for (var queue : queues()) {
-            for (long at = 0, end = end(queue); at < end; at = all.getLast().offset() + 1) {
-                var fields = SimulatedConsumer.pull(
-                        SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue), at, 32, PullSysFlag.SUBSCRIPTION, 0);
-                for (var message : MessageCodec.decodeAll(
-                        call(queue.broker(), RequestCode.PULL_MESSAGE, fields, ResponseCode.SUCCESS)
-                                .body())) all.add(MirroredProducer.stored(queue, message));
-            }
+        for (var queue : queues()) for (var message : read(queue)) all.add(MirroredProducer.stored(queue, message));
+        return all;
+    }
+
+    List<StoredMessage> read(QueueId queue) {
+        var all = new ArrayList<StoredMessage>();
+        for (long at = 0, end = end(queue); at < end; at = all.getLast().queueOffset() + 1) {
+            var fields = SimulatedConsumer.pull(
+                    SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue), at, 32, PullSysFlag.SUBSCRIPTION, 0);
+            all.addAll(
+                    MessageCodec.decodeAll(call(queue.broker(), RequestCode.PULL_MESSAGE, fields, ResponseCode.SUCCESS)
+                            .body()));
         }
         return all;
     }

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.mirror.DeadLetterCopier;
 import io.trijet.mirror.Mirror;
 import io.trijet.mirror.MirrorLink;
 import io.trijet.mirror.MirrorSite;
@@ -20,6 +21,7 @@ import io.trijet.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -49,7 +51,8 @@ final class SimulatedMirror {
     private enum Task {
         NOTHING,
         RUN,
-        ONCE
+        ONCE,
+        DEAD_LETTERS
     }
 
     SimulatedMirror(
@@ -59,7 +62,6 @@ final class SimulatedMirror {
             MirrorHistory history,
             Consumer<Violation> violated) {
         this.source = source;
-
         this.history = history;
         this.violated = violated;
         world = source.cluster().world();
@@ -86,6 +88,11 @@ final class SimulatedMirror {
     /// With `--once`, again and again until it succeeds.
     void runOnce() {
         begin(Task.ONCE);
+    }
+
+    /// Runs the `DeadLetterCopier` instead of a mirror, again and again until it succeeds.
+    void copyDeadLetters() {
+        begin(Task.DEAD_LETTERS);
     }
 
     void stop() {
@@ -120,11 +127,8 @@ final class SimulatedMirror {
         if (task == Task.NOTHING || life.isPresent()) return;
         var process = new Life();
         life = Optional.of(process);
-        long startedMillis = clock.wallMillis();
-        var mirror = new Mirror(options, process.site(toSource), process.site(toDestination), process, process);
-        var _ = (task == Task.ONCE ? mirror.runOnce() : mirror.run()).whenComplete((_, failure) -> {
+        var _ = work(process).whenComplete((_, failure) -> {
             if (failure == null) {
-                history.add(new MirrorHistory.Finished(source.name(), startedMillis, clock.wallMillis()));
                 stop();
                 return;
             }
@@ -133,6 +137,17 @@ final class SimulatedMirror {
                 violated.accept(new Violation("a mirror ended by itself", lastWords));
             kill();
         });
+    }
+
+    private CompletableFuture<?> work(Life process) {
+        var from = process.site(toSource);
+        var to = process.site(toDestination);
+        if (task == Task.DEAD_LETTERS) return new DeadLetterCopier(from, to, Set.of(), process, process::note).run();
+        long startedMillis = clock.wallMillis();
+        var mirror = new Mirror(options, from, to, process, process);
+        return (task == Task.ONCE ? mirror.runOnce() : mirror.run())
+                .thenRun(() ->
+                        history.add(new MirrorHistory.Finished(source.name(), startedMillis, clock.wallMillis())));
     }
 
     private void kill() {

@@ -36,6 +36,7 @@ enum Situation {
     /// It reached the destination after the mirror had given it up.
     MIRROR_SEND_HELD_BACK(In.ASKED_FOR),
     COPIED_TWICE(In.ASKED_FOR),
+    DEAD_LETTER_COPIED_TWICE(In.ASKED_FOR),
     SITE_LOST(In.ASKED_FOR),
     SITE_LEFT_AS_PLANNED(In.ASKED_FOR),
     RECOVERED_BY_FORCE(In.RAFT, ReplicationMetric.FORCED_RECOVERIES),

@@ -21,7 +21,8 @@ final class MirrorSeedsTest {
                 Situation.SITE_LEFT_AS_PLANNED,
                 Situation.MIRROR_KILLED,
                 Situation.MIRROR_SEND_HELD_BACK,
-                Situation.COPIED_TWICE);
+                Situation.COPIED_TWICE,
+                Situation.DEAD_LETTER_COPIED_TWICE);
         for (long seed = 1; seed <= 3 || (!unmet.isEmpty() && seed <= 20); seed++) {
             var result = SimulationRun.of(seed, OPTIONS);
             assertThat(result.violations()).as("seed %d", seed).isEmpty();

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -163,12 +162,9 @@ public final class MirrorCommand implements Callable<Integer> {
                     runtime.site(destination.nameServers(), destination.caller()),
                     runtime,
                     reporting);
-            runtime.start(once ? mirror::runOnce : mirror::run).get();
+            runtime.await(once ? mirror::runOnce : mirror::run, MirrorCommand::hint);
             requireNamed(reporting.topics);
             return ExitCode.DONE;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof SiteException known) throw failure(known);
-            throw new IllegalStateException(e.getCause());
         }
     }
 
@@ -201,23 +197,12 @@ public final class MirrorCommand implements Callable<Integer> {
                     "the other topics of --topics are copied; trijet topic list shows the names");
     }
 
-    private static Failure failure(SiteException cause) {
-        return switch (cause.kind()) {
-            case UNREACHABLE ->
-                new Failure(
-                        ExitCode.UNREACHABLE,
-                        cause.why(),
-                        "are both clusters up, and are --from and --to their name servers?",
-                        cause);
-            case BUSY -> new Failure(ExitCode.TRY_AGAIN, cause.why(), "try again in a moment", cause);
-            case FORBIDDEN ->
-                new Failure(
-                        ExitCode.REJECTED,
-                        cause.why(),
-                        "specify authorized users with --from-user-file and --to-user-file",
-                        cause);
-            case NOT_FOUND, REFUSED ->
-                new Failure(ExitCode.REJECTED, cause.why(), "fix that, or remove it from --topics or --groups", cause);
+    private static String hint(SiteException.Kind kind) {
+        return switch (kind) {
+            case UNREACHABLE -> "are both clusters up, and are --from and --to their name servers?";
+            case BUSY -> "try again in a moment";
+            case FORBIDDEN -> "specify authorized users with --from-user-file and --to-user-file";
+            case NOT_FOUND, REFUSED -> "fix that, or remove it from --topics or --groups";
         };
     }
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.mirror.DeadLetterCopier;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.mirror.MirrorRuntime;
 import io.trijet.tools.takeover.BrokerGate;
 import io.trijet.tools.takeover.BrokerWatch;
 import io.trijet.tools.takeover.ClosedMarks;
 import io.trijet.tools.takeover.CopiedItem;
-import io.trijet.tools.takeover.DeadLetterCopy;
 import io.trijet.tools.takeover.Finding;
 import io.trijet.tools.takeover.MetadataCopy;
 import io.trijet.tools.takeover.OrderedMove;
@@ -212,8 +213,8 @@ public final class TakeoverCommand {
     @Command(
             name = "dead-letters",
             description = "Copies the old brokers' dead letters into the same topics of this cluster. Can be repeated.")
-    int deadLetters(@Mixin OldClusterOptions context) throws Failure {
-        var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::report).run();
+    int deadLetters(@Mixin OldClusterOptions context) throws Failure, InterruptedException {
+        var copied = copyDeadLetters(context);
         return context.done(
                 Map.of("copied", copied),
                 copied.isEmpty()
@@ -222,6 +223,24 @@ public final class TakeoverCommand {
                                 .map(group ->
                                         "group " + group.getKey() + ": " + group.getValue() + " dead letters copied")
                                 .collect(Collectors.joining("\n")));
+    }
+
+    private static Map<String, Long> copyDeadLetters(OldClusterOptions context) throws Failure, InterruptedException {
+        var reader = context.reader();
+        // Explains a wrong --from at once.
+        reader.oldLeaders();
+        var own = context.own();
+        try (var runtime = new MirrorRuntime()) {
+            var copier = new DeadLetterCopier(
+                    runtime.site(
+                            reader.cluster().nameServers(), reader.cluster().caller()),
+                    runtime.site(own.nameServers(), own.caller()),
+                    reader.ours(),
+                    runtime,
+                    context.output::report);
+            return runtime.await(
+                    copier::run, _ -> "once that is fixed, repeat the command: it resumes where it stopped");
+        }
     }
 
     private static String text(Remainder left) {

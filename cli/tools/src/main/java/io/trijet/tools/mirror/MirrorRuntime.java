@@ -9,6 +9,8 @@ import io.trijet.mirror.MirrorSite;
 import io.trijet.mirror.MirrorTimer;
 import io.trijet.mirror.SiteException;
 import io.trijet.protocol.Frame;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The thread, the clock and the sockets of a mirror: one connection to each node, whatever the number of queues.
@@ -68,6 +72,22 @@ public final class MirrorRuntime implements MirrorTimer, AutoCloseable {
     /// Begins the work on the mirror's thread.
     public <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> work) {
         return after(0).thenComposeAsync(_ -> work.get(), thread);
+    }
+
+    /// Does the work on the mirror's thread, and waits for it. `hint` says what to do about a failed request.
+    public <T> T await(Supplier<CompletableFuture<T>> work, Function<SiteException.Kind, String> hint)
+            throws Failure, InterruptedException {
+        try {
+            return start(work).get();
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof SiteException cause)) throw new IllegalStateException(e.getCause());
+            int code = switch (cause.kind()) {
+                case UNREACHABLE -> ExitCode.UNREACHABLE;
+                case BUSY -> ExitCode.TRY_AGAIN;
+                case FORBIDDEN, NOT_FOUND, REFUSED -> ExitCode.REJECTED;
+            };
+            throw new Failure(code, cause.why(), hint.apply(cause.kind()), cause);
+        }
     }
 
     @Override

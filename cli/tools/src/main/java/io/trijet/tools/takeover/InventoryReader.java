@@ -2,6 +2,7 @@
 package io.trijet.tools.takeover;
 
 import io.trijet.environment.Address;
+import io.trijet.mirror.DeadLetterCopier;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
@@ -47,7 +48,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     }
 
     /// The old brokers by name; a failure if there is none.
-    SortedMap<String, Address> oldLeaders() throws Failure {
+    public SortedMap<String, Address> oldLeaders() throws Failure {
         var leaders = cluster.leaders();
         leaders.keySet().removeAll(ours);
         if (leaders.isEmpty())
@@ -100,51 +101,33 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         var counts = new TreeMap<String, Long>();
         for (var topic : topics) {
             if (!Names.isDeadLetterTopic(topic)) continue;
-            for (var range : uncopiedDeadLetters(address, topic).values())
-                counts.merge(Names.groupOf(topic).orElse(topic), range.maxOffset() - range.minOffset(), Long::sum);
+            var queues = ifPresent(
+                            ResponseCode.TOPIC_NOT_EXIST,
+                            () -> cluster.ask(address, RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic)))
+                    .map(TopicStats::fromJson)
+                    .map(TopicStats::queues)
+                    .orElse(new TreeMap<>());
+            for (var queue : queues.entrySet()) {
+                var range = queue.getValue();
+                long left = range.maxOffset() - Math.max(range.minOffset(), copiedTo(address, queue.getKey()));
+                if (left > 0) counts.merge(Names.groupOf(topic).orElse(topic), left, Long::sum);
+            }
         }
         return counts;
     }
 
-    List<TopicConfig> deadLetterTopics(Address address) throws Failure {
-        return allTopics(address, new TreeSet<>()).entrySet().stream()
-                .filter(topic -> Names.isDeadLetterTopic(topic.getKey()))
-                .map(topic -> TopicConfig.fromJson(topic.getValue()))
-                .toList();
-    }
-
-    /// The queues that have any, with their offsets.
-    SortedMap<MessageQueue, TopicStats.QueueRange> uncopiedDeadLetters(Address address, String topic) throws Failure {
-        var left = new TreeMap<MessageQueue, TopicStats.QueueRange>();
-        var stats = ifPresent(
-                ResponseCode.TOPIC_NOT_EXIST,
-                () -> cluster.ask(address, RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic)));
-        for (var queue : stats.map(TopicStats::fromJson)
-                .map(TopicStats::queues)
-                .orElse(new TreeMap<>())
-                .entrySet()) {
-            var range = queue.getValue();
-            long begin = Math.max(range.minOffset(), copiedTo(address, queue.getKey()));
-            if (begin < range.maxOffset())
-                left.put(queue.getKey(), new TopicStats.QueueRange(begin, range.maxOffset(), 0));
-        }
-        return left;
-    }
-
     /// An error response counts as none copied.
     private long copiedTo(Address address, MessageQueue queue) throws Failure {
-        var fields = ofCopier(queue).add("setZeroIfNotFound", false).build();
+        var fields = Fields.builder()
+                .add(GROUP, DeadLetterCopier.GROUP)
+                .add("topic", queue.topic())
+                .add("queueId", queue.queueId())
+                .add("setZeroIfNotFound", false)
+                .build();
         return whereKnown(() -> cluster.answer(address, RequestCode.QUERY_CONSUMER_OFFSET, fields))
                 .map(answer -> answer.fields().get("offset"))
                 .map(Long::parseLong)
                 .orElse(0L);
-    }
-
-    static Fields.Builder ofCopier(MessageQueue queue) {
-        return Fields.builder()
-                .add(GROUP, SystemNames.DEAD_LETTER_COPIER)
-                .add("topic", queue.topic())
-                .add("queueId", queue.queueId());
     }
 
     /// The settings of each old broker.

@@ -8,8 +8,6 @@ import java.util.Set;
 public final class SystemNames {
     /// The group that looks after transactions; what it has yet to read is undecided.
     static final String TRANSACTION_GROUP = "CID_RMQ_SYS_TRANS";
-    /// Its offsets say which dead letters were copied. Brokers create a group with this prefix whatever their settings.
-    static final String DEAD_LETTER_COPIER = "CID_RMQ_SYS_TRIJET_TAKEOVER";
     /// Instances of `rocketmq-proxy` use it to notify each other of their clients.
     static final String PROXY_TOPIC = "DefaultHeartBeatSyncerTopic";
 

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Names;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// Copies the dead letters of a cluster that is being taken over into the same topics of the new one, where they can be
+/// read and redriven. One instance makes one pass.
+///
+/// Progress is an offset on the old broker, committed only after the messages before it were acknowledged. So a pass
+/// can be repeated, and one that is interrupted leaves at most `PAGE` messages to be copied twice.
+public final class DeadLetterCopier {
+    /// Its offsets are the progress. Brokers create a group with this prefix whatever their settings.
+    public static final String GROUP = "CID_RMQ_SYS_TRIJET_TAKEOVER";
+
+    private static final int PAGE = 32;
+    /// With these properties a copy would wait for its delivery time or its transaction again, or be rejected.
+    private static final List<String> OVER = List.of(
+            PropertyNames.DELAY_LEVEL,
+            PropertyNames.TIMER_DELAY_SECONDS,
+            PropertyNames.TIMER_DELAY_MILLIS,
+            PropertyNames.TIMER_DELIVER_MILLIS,
+            PropertyNames.TIMER_DUE_MILLIS,
+            PropertyNames.REAL_TOPIC,
+            PropertyNames.REAL_QUEUE_ID,
+            PropertyNames.TRANSACTION_PREPARED,
+            PropertyNames.MULTI_DISPATCH,
+            PropertyNames.LITE_TOPIC);
+
+    private final SiteQueues old;
+    private final SiteQueues own;
+    private final MirrorTimer timer;
+    private final Consumer<String> notes;
+    private final SortedMap<String, Long> copied = new TreeMap<>();
+    /// The new cluster's topics when the pass began, by name and broker name.
+    private final Map<String, Map<String, TopicConfig>> existing = new TreeMap<>();
+
+    /// The name servers of `old` may also list the broker names of `own`, which are `ours`.
+    public DeadLetterCopier(
+            MirrorSite old, MirrorSite own, Set<String> ours, MirrorTimer timer, Consumer<String> notes) {
+        this.old = new SiteQueues(SiteCalls.toAllBut(ours, old), GROUP, new SharedPages());
+        this.own = new SiteQueues(new SiteCalls(own), GROUP, new SharedPages());
+        this.timer = timer;
+        this.notes = notes;
+    }
+
+    /// Completes with the number copied for each consumer group, or fails with a `SiteException`.
+    public CompletableFuture<SortedMap<String, Long>> run() {
+        return patiently(new SiteCatalog(own.calls())::topics)
+                .thenAccept(existing::putAll)
+                .thenCompose(_ -> patiently(new SiteCatalog(old.calls())::topics))
+                .thenCompose(topics -> Steps.inTurn(
+                        topics.values().stream()
+                                .flatMap(byBroker -> byBroker.entrySet().stream())
+                                .filter(topic ->
+                                        Names.isDeadLetterTopic(topic.getValue().name()))
+                                .toList(),
+                        topic -> copyTopic(topic.getKey(), topic.getValue())))
+                .thenApply(_ -> copied);
+    }
+
+    private CompletableFuture<Void> copyTopic(String broker, TopicConfig topic) {
+        var queues = IntStream.range(0, Math.max(topic.readQueues(), topic.writeQueues()))
+                .mapToObj(id -> new MessageQueue(topic.name(), broker, id))
+                .toList();
+        return Steps.inTurn(
+                queues,
+                queue -> patiently(() -> uncopied(queue)).thenCompose(left -> {
+                    if (left.begin() >= left.end()) return Steps.done();
+                    notes.accept("copying " + (left.end() - left.begin()) + " of " + queue.topic() + " from " + broker
+                            + " ...");
+                    return patiently(() -> prepare(broker, topic))
+                            .thenCompose(to -> copyRange(queue, left.begin(), left.end(), to));
+                }));
+    }
+
+    private CompletableFuture<SiteQueues.Extent> uncopied(MessageQueue queue) {
+        return old.extent(queue)
+                .thenCombine(
+                        old.committed(GROUP, queue),
+                        (extent, committed) ->
+                                new SiteQueues.Extent(Math.max(extent.begin(), committed), extent.end()));
+    }
+
+    /// Returns the queue for the copies. Early versions of RocketMQ make dead-letter topics unreadable.
+    private CompletableFuture<MessageQueue> prepare(String broker, TopicConfig topic) {
+        var readable = Permission.isReadable(topic.permission())
+                ? completedFuture(true)
+                : new SiteCatalog(old.calls()).putTopic(broker, topic, "");
+        return readable.thenCompose(_ -> own.calls().brokerNames()).thenCompose(brokers -> {
+            var to = new MessageQueue(topic.name(), brokers.getFirst(), 0);
+            if (existing.getOrDefault(to.topic(), Map.of()).containsKey(to.brokerName())) return completedFuture(to);
+            return new SiteCatalog(own.calls())
+                    .putTopic(to.brokerName(), TopicConfig.of(to.topic(), 1, Permission.READ_WRITE), "")
+                    .thenApply(_ -> to);
+        });
+    }
+
+    private CompletableFuture<Void> copyRange(MessageQueue from, long begin, long end, MessageQueue to) {
+        long[] at = {begin};
+        return Steps.during(
+                () -> at[0] < end,
+                () -> patiently(() -> page(from, at[0]))
+                        .thenCompose(page -> Steps.inTurn(page.messages(), message -> send(message, to))
+                                .thenCompose(_ -> patiently(() -> old.commit(GROUP, from, page.nextOffset()))))
+                        .thenAccept(next -> at[0] = next));
+    }
+
+    private CompletableFuture<SiteQueues.Pulled> page(MessageQueue queue, long offset) {
+        return old.read(queue, offset, PAGE).thenApply(page -> {
+            if (page.nextOffset() > offset) return page;
+            throw new SiteException(
+                    SiteException.Kind.BUSY,
+                    "offset " + offset + " of " + MirrorParts.text(queue) + " is not readable");
+        });
+    }
+
+    private CompletableFuture<Long> send(StoredMessage message, MessageQueue to) {
+        var properties = message.properties().edit();
+        OVER.forEach(properties::remove);
+        var copy = new Request.Send(
+                Names.OPERATOR_PRODUCER,
+                to.topic(),
+                Names.TEMPLATE_TOPIC,
+                1,
+                to.queueId(),
+                CopyBatch.compression(message),
+                message.bornTimestamp(),
+                message.flag(),
+                properties.build(),
+                message.reconsumeTimes(),
+                OptionalInt.empty(),
+                false,
+                message.body());
+        return patiently(() -> own.send(to.brokerName(), copy))
+                .thenApply(_ -> copied.merge(Names.groupOf(to.topic()).orElse(to.topic()), 1L, Long::sum));
+    }
+
+    private <T> CompletableFuture<T> patiently(Supplier<CompletableFuture<T>> call) {
+        return Steps.patiently(timer, call);
+    }
+}
