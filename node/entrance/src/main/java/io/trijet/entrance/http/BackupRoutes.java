@@ -4,6 +4,7 @@ package io.trijet.entrance.http;
 import static io.trijet.entrance.http.HttpAnswers.send;
 
 import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -22,35 +23,27 @@ import java.util.function.Consumer;
 /// The routes through which `trijet backup` reads a cluster: the shards, and each shard's safe end, records and latest
 /// checkpoint. They are read-only but expose messages, so `guard` throws for an unauthorized caller. `docs/http-api.md`
 /// has their parameters.
-final class BackupRoutes {
+record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
     private static final String BYTES = "application/octet-stream";
 
-    private final NodeQueries queries;
-    private final Consumer<ServerRequest> guard;
-
-    BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
-        this.queries = queries;
-        this.guard = guard;
-    }
-
     void routes(HttpRouting.Builder routing) {
-        routing.get("/v1/backup", (request, response) -> answer(request, () -> send(response, cluster())))
-                .get("/v1/backup/end", (request, response) -> answer(request, () -> send(response, end(request))))
-                .get("/v1/backup/extent", (request, response) -> answer(request, () -> extent(request, response)))
-                .get("/v1/backup/records", (request, response) -> answer(request, () -> records(request, response)))
-                .get("/v1/backup/kept", (request, response) -> answer(request, () -> kept(request, response)))
-                .get(
-                        "/v1/backup/checkpoint",
-                        (request, response) -> answer(request, () -> checkpoint(request, response)));
+        routing.get("/v1/backup", guarded((_, response) -> send(response, cluster())))
+                .get("/v1/backup/end", guarded((request, response) -> send(response, end(request))))
+                .get("/v1/backup/extent", guarded(this::extent))
+                .get("/v1/backup/records", guarded(this::records))
+                .get("/v1/backup/kept", guarded(this::kept))
+                .get("/v1/backup/checkpoint", guarded(this::checkpoint));
     }
 
-    private void answer(ServerRequest request, Runnable answer) {
-        guard.accept(request);
-        try {
-            answer.run();
-        } catch (IllegalArgumentException e) {
-            throw Problem.wrongParameter(String.valueOf(e.getMessage()), "GET /v1/backup lists the broker names");
-        }
+    private Handler guarded(Handler route) {
+        return (request, response) -> {
+            guard.accept(request);
+            try {
+                route.handle(request, response);
+            } catch (IllegalArgumentException e) {
+                throw Problem.wrongParameter(String.valueOf(e.getMessage()), "GET /v1/backup lists the broker names");
+            }
+        };
     }
 
     private BackupSource cluster() {

@@ -21,19 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The routes that list the cluster's broker names and add one (`raft`).
-final class BrokerNameRoutes {
+///
+/// `nodes`: the list that the next one follows.
+record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeList> nodes) {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNameRoutes.class);
-
-    private final NodeQueries queries;
-    private final HttpAccess access;
-    private final Supplier<NodeList> nodes;
-
-    /// `nodes`: the list that the next one follows.
-    BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeList> nodes) {
-        this.queries = queries;
-        this.access = access;
-        this.nodes = nodes;
-    }
 
     void routes(HttpRouting.Builder routing) {
         ControlApi.get(routing, "/v1/broker-names", (_, response) -> send(response, names()));
@@ -69,11 +60,7 @@ final class BrokerNameRoutes {
             throw Problem.wrongParameter(fault, "send for example {\"name\":\"broker-d\"}");
         });
         if (names().brokerNames().stream().noneMatch(known -> known.name().equals(name))) {
-            LOG.info(
-                    "broker={} asked for remote={}:{}",
-                    name,
-                    request.remotePeer().host(),
-                    request.remotePeer().port());
+            LOG.info("broker={} asked for remote={}", name, ControlChanges.remote(request));
             queries.changeNodes(nodes.get().withShard(name)).ifPresent(why -> {
                 throw new Problem(
                         409, "Broker name not added", why, "GET /v1/broker-names lists the existing broker names");

@@ -34,18 +34,12 @@ import java.util.function.Function;
 ///
 /// Each call sends its request at once and returns a handle that waits for the response, so several requests can run in
 /// parallel. The result is empty on a timeout or an error response. For virtual threads only.
-final class ClusterQueries {
+record ClusterQueries(NodeQueries node) {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     /// Longer than a request waits for a leader before it is given up.
     private static final Duration SEND_PATIENCE = Duration.ofSeconds(30);
     /// Who asks, for shards that want an address. They note no event for port 0: `ChangeLog` does.
     static final Address OPERATOR = new Address("127.0.0.1", 0);
-
-    private final NodeQueries node;
-
-    ClusterQueries(NodeQueries node) {
-        this.node = node;
-    }
 
     /// Waits for one answer.
     interface Pending<T> {
@@ -68,18 +62,13 @@ final class ClusterQueries {
     }
 
     <T> Pending<T> askMember(NodeId member, String shard, int code, Fields fields, Function<JsonValue, T> read) {
-        var asked = asked(
-                PATIENCE,
-                (Consumer<Optional<Frame>> answer) -> requests().askMember(member, shard, code, fields, answer));
+        Pending<Frame> asked = asked(PATIENCE, answer -> requests().askMember(member, shard, code, fields, answer));
         return () -> body(asked).map(bytes -> read.apply(Json.read(bytes)));
     }
 
     /// The stored messages with which a shard answers; none if it has none.
     Pending<MemorySegment> messages(String shard, int code, Fields fields) {
-        var asked = asked(
-                PATIENCE,
-                (Consumer<Optional<Frame>> answer) ->
-                        requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer));
+        var asked = answer(shard, code, fields);
         return () -> body(asked);
     }
 
@@ -90,10 +79,7 @@ final class ClusterQueries {
 
     /// The same, for several at once.
     Pending<Frame> begin(String shard, int code, Fields fields, MemorySegment body, Address from) {
-        var asked = asked(
-                SEND_PATIENCE,
-                (Consumer<Optional<Frame>> answer) -> requests().ask(shard, code, fields, body, from, answer));
-        return () -> asked.join().flatMap(Function.identity());
+        return asked(SEND_PATIENCE, answer -> requests().ask(shard, code, fields, body, from, answer));
     }
 
     /// Reads from this node's replica, whether or not it is the leader. Without a local replica, the leader reads.
@@ -117,11 +103,7 @@ final class ClusterQueries {
 
     /// The whole answer of a shard, whatever it is.
     private Pending<Frame> answer(String shard, int code, Fields fields) {
-        var asked = asked(
-                PATIENCE,
-                (Consumer<Optional<Frame>> answer) ->
-                        requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer));
-        return () -> asked.join().flatMap(Function.identity());
+        return asked(PATIENCE, answer -> requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer));
     }
 
     static Problem unanswered(String shard) {
@@ -158,12 +140,8 @@ final class ClusterQueries {
 
     /// The message at a physical offset, as this node has it.
     Optional<StoredMessage> find(long physicalOffset) {
-        return asked(
-                        PATIENCE,
-                        (Consumer<Optional<MemorySegment>> answer) -> requests().find(physicalOffset, answer))
-                .join()
-                .flatMap(Function.identity())
-                .map(bytes -> MessageCodec.decode(bytes, 0));
+        Pending<MemorySegment> asked = asked(PATIENCE, answer -> requests().find(physicalOffset, answer));
+        return asked.await().map(bytes -> MessageCodec.decode(bytes, 0));
     }
 
     /// The number of the shard whose log has this physical offset.
@@ -179,16 +157,16 @@ final class ClusterQueries {
         return requests().addressOf(member, shard);
     }
 
-    private static Optional<MemorySegment> body(CompletableFuture<Optional<Optional<Frame>>> asked) {
-        return asked.join()
-                .flatMap(Function.identity())
+    private static Optional<MemorySegment> body(Pending<Frame> asked) {
+        return asked.await()
                 .filter(answer -> answer.code() == ResponseCode.SUCCESS)
                 .map(Frame::body);
     }
 
-    private static <T> CompletableFuture<Optional<T>> asked(Duration patience, Consumer<Consumer<T>> query) {
+    private static <T> Pending<T> asked(Duration patience, Consumer<Consumer<Optional<T>>> query) {
         var answer = new CompletableFuture<Optional<T>>();
-        query.accept(heard -> answer.complete(Optional.of(heard)));
-        return answer.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS);
+        query.accept(answer::complete);
+        var timed = answer.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS);
+        return timed::join;
     }
 }

@@ -38,7 +38,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Cluster-wide views of consumer groups for operators: each group's lag, its age and cause, and the connected clients.
-final class ConsumerGroups {
+record ConsumerGroups(NodeQueries node, ClusterQueries cluster) {
     /// For one page of the list: questions to members share their room with the requests that are forwarded for
     /// clients.
     private static final int MAX_QUERIES = 500;
@@ -46,14 +46,6 @@ final class ConsumerGroups {
     private static final Comparator<ConsumedQueue> BY_TOPIC = Comparator.comparing(
                     (ConsumedQueue queue) -> Names.isRetryTopic(queue.topic()))
             .thenComparing(ConsumedQueue::topic);
-
-    private final NodeQueries node;
-    private final ClusterQueries cluster;
-
-    ConsumerGroups(NodeQueries node, ClusterQueries cluster) {
-        this.node = node;
-        this.cluster = cluster;
-    }
 
     /// Queries about one group, all sent at once.
     private record Queries(

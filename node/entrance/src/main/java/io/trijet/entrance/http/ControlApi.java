@@ -83,18 +83,14 @@ public final class ControlApi implements AutoCloseable {
         checksums =
                 new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::written, ChecksumRoute.INTERVAL);
         var listen = facts.get().config().listening().http();
-        var address = resolved(listen);
+        var address = resolved(listen, "http-listen");
         boolean isReachable = !address.isLoopbackAddress();
         var token = Optional.of(TokenFile.in(data).token());
         var publicUrl = facts.get().config().listening().publicUrl().map(PublicUrl::new);
         var rule = new AccessRule(OwnHostNames.of(facts.get().config()), publicUrl, isReachable, token);
         logins = new Logins(facts.get().config().login(), rule, queries::roles, meter);
         access = new HttpAccess(
-                rule,
-                TokenFile.of(data),
-                Callers.ofThisProcess(),
-                policy(facts.get().config()),
-                new HttpAccess.Known(queries, logins));
+                rule, TokenFile.of(data), Callers.ofThisProcess(), policy(facts.get().config()), queries, logins);
         var builder = WebServer.builder()
                 .address(address)
                 .port(listen.port())
@@ -126,11 +122,12 @@ public final class ControlApi implements AutoCloseable {
         return new HttpAccess.Policy(isEnforcing, listening.openPages(), listening.trustsLocalCallers());
     }
 
-    private static InetAddress resolved(Address listen) throws IOException {
+    /// `key` is the configuration key that has this address.
+    static InetAddress resolved(Address listen, String key) throws IOException {
         try {
             return InetAddress.getByName(listen.host());
         } catch (UnknownHostException e) {
-            throw new IOException("http-listen has an unknown host: " + listen, e);
+            throw new IOException(key + " has an unknown host: " + listen, e);
         }
     }
 

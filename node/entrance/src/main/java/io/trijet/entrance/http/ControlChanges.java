@@ -25,21 +25,12 @@ import tools.jackson.databind.JsonNode;
 
 /// The routes of the control API that change state: POST requests with a JSON body, which a page of another site cannot
 /// send (`HttpAccess`).
-final class ControlChanges {
+///
+/// `firstShard` is used if a body names no shard.
+record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard) {
     private static final Logger LOG = LoggerFactory.getLogger(ControlChanges.class);
     /// Clients poll their routes every 30 s by default.
     private static final int MAX_LINGER_MILLIS = 120_000;
-
-    private final NodeQueries queries;
-    private final HttpAccess access;
-    private final String firstShard;
-
-    /// `firstShard` is used if a body names no shard.
-    ControlChanges(NodeQueries queries, HttpAccess access, String firstShard) {
-        this.queries = queries;
-        this.access = access;
-        this.firstShard = firstShard;
-    }
 
     void routes(HttpRouting.Builder routing) {
         routing.post("/v1/promote", this::promote)
@@ -164,7 +155,8 @@ final class ControlChanges {
         return millis;
     }
 
-    private static String remote(ServerRequest request) {
+    /// The caller, for the log.
+    static String remote(ServerRequest request) {
         return request.remotePeer().host() + ":" + request.remotePeer().port();
     }
 

@@ -8,8 +8,6 @@ import io.trijet.environment.Meter;
 import io.trijet.http.HttpConnections;
 import io.trijet.runtime.metrics.ServerMetric;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.function.BooleanSupplier;
 
 /// The port `health-listen`: `/health/live` and `/health/ready` in plain HTTP and without authentication.
@@ -22,7 +20,7 @@ public final class HealthPort implements AutoCloseable {
 
     public HealthPort(Address listen, NodeQueries queries, Meter meter) throws IOException {
         var builder = WebServer.builder()
-                .address(resolved(listen))
+                .address(ControlApi.resolved(listen, "health-listen"))
                 .port(listen.port())
                 .shutdownHook(false)
                 .maxPayloadSize(0)
@@ -48,14 +46,6 @@ public final class HealthPort implements AutoCloseable {
                 path,
                 (_, response) ->
                         response.status(isHealthy.getAsBoolean() ? 200 : 503).send());
-    }
-
-    private static InetAddress resolved(Address listen) throws IOException {
-        try {
-            return InetAddress.getByName(listen.host());
-        } catch (UnknownHostException e) {
-            throw new IOException("health-listen has an unknown host: " + listen, e);
-        }
     }
 
     @Override

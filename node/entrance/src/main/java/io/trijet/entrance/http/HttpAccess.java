@@ -23,15 +23,6 @@ import java.util.function.Predicate;
 /// token, or a user with `Update` on the cluster, to make changes or read messages. With `authentication = enforcing`,
 /// everything except the public pages needs a user with `Get` on the cluster.
 final class HttpAccess {
-    /// Asks the cluster's users.
-    interface Users {
-        /// Why this user may not do this, or empty. `what` and `host` are for the log.
-        Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host);
-
-        /// The same for a person, who may do what the cluster's roles permit.
-        Optional<String> rejection(Person person, OperatorAccess needed, String what, String host);
-    }
-
     /// Policy for pages that need no user even if others do. `openPages` are first parts of paths.
     record Policy(boolean isEnforcing, Set<String> openPages, boolean trustsLocalCallers) {
         Policy {
@@ -44,9 +35,6 @@ final class HttpAccess {
             return openPages.contains(path.substring(1, end < 0 ? path.length() : end));
         }
     }
-
-    /// Who is known: the cluster's users, and people who logged in elsewhere.
-    record Known(Users users, Logins logins) {}
 
     /// Open to every user who is known. Each of these routes checks the rights on the consumer group that it is about.
     private static final Set<String> FOR_TEAMS = Set.of(
@@ -66,16 +54,16 @@ final class HttpAccess {
     private final Path tokenFile;
     private final Callers callers;
     private final Policy policy;
-    private final Users users;
+    private final NodeQueries node;
     private final Logins logins;
 
-    HttpAccess(AccessRule rule, Path tokenFile, Callers callers, Policy policy, Known known) {
+    HttpAccess(AccessRule rule, Path tokenFile, Callers callers, Policy policy, NodeQueries node, Logins logins) {
         this.rule = rule;
         this.tokenFile = tokenFile;
         this.callers = callers;
         this.policy = policy;
-        users = known.users;
-        logins = known.logins;
+        this.node = node;
+        this.logins = logins;
     }
 
     /// Throws a `Problem` for a caller who may not read the page.
@@ -141,11 +129,11 @@ final class HttpAccess {
 
     /// The name of a caller who was let in, for events and the audit. A name that was not proven is not used.
     String callerOf(ServerRequest request) {
-        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+        var authorization = authorization(request);
         if (rule.hasToken(authorization)) return "the node's token";
         var host = request.remotePeer().host();
         return Credentials.ofBasic(authorization)
-                .filter(given -> users.rejection(
+                .filter(given -> node.rejection(
                                 given, OperatorAccess.KNOWN, request.path().path(), host)
                         .isEmpty())
                 .map(Credentials::user)
@@ -163,29 +151,26 @@ final class HttpAccess {
     }
 
     private boolean isTrusted(ServerRequest request) {
-        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
         boolean isTrustedByPlace =
                 policy.trustsLocalCallers && rule.trustsPlace(RequestSource.of(request), callers.isLocal(request));
-        return isTrustedByPlace || rule.hasToken(authorization);
+        return isTrustedByPlace || rule.hasToken(authorization(request));
     }
 
     /// Throws a `Problem` for a caller who is let in, but for less than everything.
     void checkSuper(ServerRequest request, Predicate<String> isSuper) {
-        var given = Credentials.ofBasic(
-                request.headers().first(HeaderNames.AUTHORIZATION).orElse(""));
+        var given = Credentials.ofBasic(authorization(request));
         boolean isOther = given.isPresent() ? !isSuper.test(given.get().user()) : !isTrusted(request);
         if (isOther) throw Problem.denied("Settings can only be changed by super user");
     }
 
     /// Throws a `Problem` unless the request has a user of the cluster who may do this to it, wherever it comes from.
     void requireUser(ServerRequest request, OperatorAccess needed) {
-        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
-        var given = Credentials.ofBasic(authorization);
+        var given = Credentials.ofBasic(authorization(request));
         var what = request.prologue().method().text() + " " + request.path().path();
         var host = request.remotePeer().host();
         var why = given.isPresent()
-                ? users.rejection(given.get(), needed, what, host)
-                : users.rejection(
+                ? node.rejection(given.get(), needed, what, host)
+                : node.rejection(
                         logins.person(request).orElseThrow(() -> Problem.wantsToken(tokenFile)), needed, what, host);
         if (why.isPresent()) throw Problem.denied(why.get());
     }
@@ -195,7 +180,12 @@ final class HttpAccess {
         return contentType.split(";", 2)[0].strip().equalsIgnoreCase("application/json");
     }
 
-    private static void reject(Optional<AccessRule.Rejection> rejection) {
+    /// The header `Authorization`; empty if there is none.
+    static String authorization(ServerRequest request) {
+        return request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+    }
+
+    static void reject(Optional<AccessRule.Rejection> rejection) {
         if (rejection.isEmpty()) return;
         var found = rejection.get();
         throw new Problem(found.status(), found.title(), found.why(), found.hint());

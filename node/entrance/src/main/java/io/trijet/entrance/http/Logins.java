@@ -64,7 +64,7 @@ final class Logins {
     /// such a token is rejected.
     Optional<Person> person(ServerRequest request) {
         if (flow.isEmpty()) return Optional.empty();
-        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+        var authorization = HttpAccess.authorization(request);
         return authorization.startsWith(BEARER)
                 ? bearer(request, authorization.substring(BEARER.length()).strip())
                 : session(request);
@@ -130,11 +130,7 @@ final class Logins {
         if (flow.isEmpty()) throw noProvider();
         if (!HttpAccess.isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
             throw new Problem(415, "JSON only", "this route needs Content-Type: application/json", "add the header");
-        var foreign = rule.rejectPage(RequestSource.of(request));
-        if (foreign.isPresent()) {
-            var rejection = foreign.get();
-            throw new Problem(rejection.status(), rejection.title(), rejection.why(), rejection.hint());
-        }
+        HttpAccess.reject(rule.rejectPage(RequestSource.of(request)));
         session(request).ifPresent(person -> log.loggedOut(person, remote(request)));
         response.headers().addCookie(cookie(request, SESSION, LOGGED_OUT, LOGGED_OUT_AGE));
         response.status(204).header(HeaderNames.CACHE_CONTROL, "no-store").send();

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Sends queries to the node and waits for the results, each with a deadline. For virtual threads only.
-public final class NodeQueries implements HttpAccess.Users {
+public final class NodeQueries {
     private static final Duration QUICK = Duration.ofSeconds(1);
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -174,11 +174,6 @@ public final class NodeQueries implements HttpAccess.Users {
         return required(LONG, answer -> known().judgeNodes(next, answer));
     }
 
-    /// The nodes that are to vote in every group, if that was ever said.
-    Set<NodeId> wantedVoters() {
-        return known().wantedVoters();
-    }
-
     /// All nodes of the cluster.
     Set<NodeId> members() {
         return known().members();
@@ -229,13 +224,13 @@ public final class NodeQueries implements HttpAccess.Users {
                 "use one of these nodes: " + others.stream().map(NodeId::name).collect(Collectors.joining(", ")));
     }
 
-    @Override
-    public Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
+    /// Why this user may not do this, or empty. `what` and `host` are for the log.
+    Optional<String> rejection(Credentials given, OperatorAccess needed, String what, String host) {
         return known().access().rejection(given, needed, what, host);
     }
 
-    @Override
-    public Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
+    /// The same for a person, who may do what the cluster's roles permit.
+    Optional<String> rejection(Person person, OperatorAccess needed, String what, String host) {
         return known().access()
                 .rejection(person.name(), person.roles(), needed, what, host)
                 .map(why -> why + " " + person.explanation());

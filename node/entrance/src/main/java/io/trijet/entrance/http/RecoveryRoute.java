@@ -16,16 +16,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /// `/v1/recovery`: `GET` previews a forced recovery, and `POST` performs it on this node.
-final class RecoveryRoute {
+record RecoveryRoute(NodeQueries queries, HttpAccess access) {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryRoute.class);
-
-    private final NodeQueries queries;
-    private final HttpAccess access;
-
-    RecoveryRoute(NodeQueries queries, HttpAccess access) {
-        this.queries = queries;
-        this.access = access;
-    }
 
     void routes(HttpRouting.Builder routing) {
         ControlApi.get(routing, "/v1/recovery", this::plan);

@@ -13,17 +13,9 @@ import java.util.Optional;
 
 /// Lists the messages of a topic across all its queues in time order, a page at a time. Reads from this node's
 /// replicas, even without a leader, and from the leader for shards without a local replica.
-final class TopicReader {
+record TopicReader(NodeQueries node, ClusterQueries cluster) {
     static final int PAGE = 20;
     private static final int MAX_TEXT = 2048;
-
-    private final NodeQueries node;
-    private final ClusterQueries cluster;
-
-    TopicReader(NodeQueries node, ClusterQueries cluster) {
-        this.node = node;
-        this.cluster = cluster;
-    }
 
     /// One page of messages. `next` is where the next page begins, if there is one.
     record Page(List<MessageRow> rows, Optional<Position> next) {}

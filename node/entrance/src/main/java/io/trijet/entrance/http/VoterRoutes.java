@@ -32,18 +32,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /// The routes that list and change the cluster's nodes and voters (`raft`).
-final class VoterRoutes {
+record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig> config) {
     private static final Logger LOG = LoggerFactory.getLogger(VoterRoutes.class);
-
-    private final NodeQueries queries;
-    private final HttpAccess access;
-    private final Supplier<ServerConfig> config;
-
-    VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig> config) {
-        this.queries = queries;
-        this.access = access;
-        this.config = config;
-    }
 
     void routes(HttpRouting.Builder routing) {
         ControlApi.get(routing, "/v1/voters", (_, response) -> send(response, voters()));
@@ -138,11 +128,7 @@ final class VoterRoutes {
     }
 
     private void change(NodeList next, ServerRequest request) {
-        LOG.info(
-                "nodes=\"{}\" asked for remote={}:{}",
-                next,
-                request.remotePeer().host(),
-                request.remotePeer().port());
+        LOG.info("nodes=\"{}\" asked for remote={}", next, ControlChanges.remote(request));
         reject(queries.changeNodes(next));
     }
 
