@@ -2,14 +2,12 @@
 package io.trijet.config;
 
 import io.trijet.api.ApiTls;
-import io.trijet.api.PemFile;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.text.BooleanWords;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -74,11 +72,8 @@ final class RegistrationKeys {
     private static Optional<SSLContext> tls(Optional<Path> trust) throws ConfigException {
         if (trust.isEmpty()) return Optional.empty();
         try {
-            var context = SSLContext.getInstance("TLS");
-            var issuers = PemFile.read(trust.get()).certificates();
-            context.init(null, ApiTls.trusting(issuers).getTrustManagers(), null);
-            return Optional.of(context);
-        } catch (IOException | GeneralSecurityException e) {
+            return Optional.of(new ApiTls(trust.get(), Optional.empty()).context());
+        } catch (IOException e) {
             throw new ConfigException(TRUST.name() + " cannot be used: " + e.getMessage(), e);
         }
     }
