@@ -60,11 +60,7 @@ record Settings<C extends NamedConfig<C>>(
                             (topic, word) -> topic.with(one("perm", Integer.toString(permission(topic, word))))),
                     new Setting<>("retention", Values.RETENTION, ReservedTime::of, ReservedTime::with),
                     new Setting<>("retention-size", Values.RETENTION_SIZE, ReservedSize::of, ReservedSize::with),
-                    new Setting<>(
-                            "ordered",
-                            Values.TRUTH,
-                            topic -> Boolean.toString(topic.ordered()),
-                            (topic, truth) -> topic.with(one("order", truth)))));
+                    member("ordered", Values.TRUTH, "order", TopicConfig::ordered)));
 
     /// The broker creates these topics, and decides everything about them but how long their messages are kept.
     static final Settings<TopicConfig> OF_DEAD_LETTERS = new Settings<>(
@@ -82,31 +78,12 @@ record Settings<C extends NamedConfig<C>>(
             _ -> Map.of(),
             _ -> false,
             List.<Setting<GroupConfig>>of(
-                    new Setting<>(
-                            "consumes",
-                            Values.TRUTH,
-                            group -> Boolean.toString(group.consumeEnabled()),
-                            (group, truth) -> group.with(one("consumeEnable", truth))),
-                    new Setting<>(
-                            "broadcasts",
-                            Values.TRUTH,
-                            group -> Boolean.toString(group.broadcastEnabled()),
-                            (group, truth) -> group.with(one("consumeBroadcastEnable", truth))),
-                    new Setting<>(
-                            "ordered",
-                            Values.TRUTH,
-                            group -> Boolean.toString(group.orderly()),
-                            (group, truth) -> group.with(one("consumeMessageOrderly", truth))),
-                    new Setting<>(
-                            "max-retries",
-                            Values.count(-1, Integer.MAX_VALUE),
-                            group -> Integer.toString(group.maxRetries()),
-                            (group, count) -> group.with(one("retryMaxTimes", count))),
-                    new Setting<>(
-                            "retry-queues",
-                            Values.count(0, 64),
-                            group -> Integer.toString(group.retryQueues()),
-                            (group, count) -> group.with(one("retryQueueNums", count))),
+                    member("consumes", Values.TRUTH, "consumeEnable", GroupConfig::consumeEnabled),
+                    member("broadcasts", Values.TRUTH, "consumeBroadcastEnable", GroupConfig::broadcastEnabled),
+                    member("ordered", Values.TRUTH, "consumeMessageOrderly", GroupConfig::orderly),
+                    member(
+                            "max-retries", Values.count(-1, Integer.MAX_VALUE), "retryMaxTimes", GroupConfig::maxRetries),
+                    member("retry-queues", Values.count(0, 64), "retryQueueNums", GroupConfig::retryQueues),
                     new Setting<>(
                             "retry-delays",
                             new Values("durations, such as 1s,10s,5m, or default", RetryDelays::canonical),
@@ -118,6 +95,12 @@ record Settings<C extends NamedConfig<C>>(
                             group -> group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"),
                             (group, percent) -> group.withAttributes(
                                     attribute(group.attributes(), Attributes.PRIORITY_FACTOR, percent)))));
+
+    /// A setting that is one member of the configuration's JSON, with this `name`.
+    private static <C extends NamedConfig<C>> Setting<C> member(
+            String key, Values values, String name, Function<C, Object> value) {
+        return new Setting<>(key, values, value.andThen(Object::toString), (old, text) -> old.with(one(name, text)));
+    }
 
     /// One member that changes. Numbers and Booleans are also parsed from strings.
     static JsonObject one(String member, String value) {

@@ -9,6 +9,7 @@ import io.trijet.tools.wire.SettingsAdmin;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,30 +33,24 @@ public record WantedState(
         List<String> emptyFiles) {
     /// Part of a file.
     public enum Section {
-        TOPICS("topics"),
-        GROUPS("groups"),
-        ROLES("roles"),
-        USERS("users"),
-        QUOTAS("quotas"),
-        SETTINGS("settings");
+        TOPICS,
+        GROUPS,
+        ROLES,
+        USERS,
+        QUOTAS,
+        SETTINGS;
 
         static final List<String> KEYS =
-                Stream.of(values()).map(section -> section.key).toList();
-
-        private final String key;
-
-        Section(String key) {
-            this.key = key;
-        }
+                Stream.of(values()).map(Section::key).toList();
 
         String key() {
-            return key;
+            return name().toLowerCase(Locale.ROOT);
         }
 
         /// The section that a file calls so; empty if there is none.
         static Optional<Section> of(String key) {
             return Stream.of(values())
-                    .filter(section -> section.key.equals(key))
+                    .filter(section -> section.key().equals(key))
                     .findFirst();
         }
     }
