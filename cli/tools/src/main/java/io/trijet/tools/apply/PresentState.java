@@ -89,7 +89,7 @@ public record PresentState(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    static boolean isOfSystem(String topic) {
+    public static boolean isOfSystem(String topic) {
         return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent() || topic.endsWith(Names.REPLY_SUFFIX);
     }
 }

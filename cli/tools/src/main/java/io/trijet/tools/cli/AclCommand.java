@@ -29,7 +29,7 @@ public final class AclCommand {
     record Row(String user, String resource, String actions, String from, String decision) {}
 
     @Command(description = "Lists the permissions of each user.")
-    int list(@Mixin BrokerContext context) throws Failure {
+    int list(@Mixin CommandContext context) throws Failure {
         var rows = new ArrayList<Row>();
         for (var acl : context.users().acls())
             Stream.concat(acl.custom().stream(), acl.defaults().stream())
@@ -88,18 +88,18 @@ public final class AclCommand {
     }
 
     @Command(description = "Grants permissions to a user: trijet acl allow team-a Pub,Sub 'Topic:a-*' 'Group:a-*'")
-    int allow(@Mixin BrokerContext context, @Mixin Policy policy) throws Failure {
+    int allow(@Mixin CommandContext context, @Mixin Policy policy) throws Failure {
         return policy.put(context, "Allow");
     }
 
     @Command(description = "Denies a user actions that a broader policy allows.")
-    int deny(@Mixin BrokerContext context, @Mixin Policy policy) throws Failure {
+    int deny(@Mixin CommandContext context, @Mixin Policy policy) throws Failure {
         return policy.put(context, "Deny");
     }
 
     @Command(description = "Removes policies of a user.")
     int remove(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = "USER") String user,
             @Parameters(arity = "0..1", paramLabel = "RESOURCE", description = "default: all")
                     Optional<String> resource,

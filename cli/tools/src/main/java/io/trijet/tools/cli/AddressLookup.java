@@ -101,7 +101,7 @@ final class AddressLookup {
 
     /// The name servers of these nodes; never empty.
     static List<Address> nameServersOf(Nodes nodes) throws Failure {
-        var urls = interruptibly(() -> nodes.all(nodes.lab())).stream()
+        var urls = interruptibly(nodes::all).stream()
                 .map(ClusterStatus.Node::http)
                 .toList();
         var found = new ArrayList<Address>();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -64,7 +63,7 @@ record AdvertisedNode(Address address, String clusterId, String url) {
     }
 
     private static Optional<Frame> ask(Address address, int code, Fields fields) {
-        try (var client = RemotingClient.connect(address, TIMEOUT, OwnCredentials.identity())) {
+        try (var client = OwnCredentials.connect(address, TIMEOUT)) {
             return Optional.of(client.ask(code, fields)).filter(answer -> answer.code() == ResponseCode.SUCCESS);
         } catch (IOException _) {
             return Optional.empty();

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         })
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
-    private BrokerContext context = new BrokerContext();
+    private CommandContext context = new CommandContext();
 
     @Option(
             names = {"-f", "--file"},
@@ -80,12 +80,8 @@ public final class ApplyCommand implements Callable<Integer> {
         try {
             plan.run(admins);
         } catch (Failure e) {
-            throw new Failure(
-                    e.code(),
-                    String.valueOf(e.getMessage()),
-                    (e.hint().isEmpty() ? "" : e.hint() + "\n  ")
-                            + "the changes made so far remain: run the same command to finish",
-                    e);
+            throw e.withHint((e.hint().isEmpty() ? "" : e.hint() + "\n  ")
+                    + "the changes made so far remain: run the same command to finish");
         }
         show(plan, warnings);
         return ExitCode.DONE;

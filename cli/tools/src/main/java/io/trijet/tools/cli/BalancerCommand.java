@@ -29,7 +29,7 @@ public final class BalancerCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Option(
             names = "--bind",
@@ -72,13 +72,12 @@ public final class BalancerCommand implements Callable<Integer> {
     /// Of all members: a configuration without one would look complete.
     private static List<BalancerTargets> targets(Nodes nodes) throws Failure, InterruptedException {
         var found = new TreeMap<String, BalancerTargets>();
-        for (var node : nodes.all(nodes.lab())) {
+        for (var node : nodes.all()) {
             try (var api = new HttpApi(node.http())) {
                 found.put(node.node(), api.get("/v1/balancer", BalancerTargets.class, PATIENCE));
             } catch (Failure e) {
                 if (e.code() != ExitCode.UNREACHABLE) throw e;
-                throw new Failure(
-                        e.code(), String.valueOf(e.getMessage()), "every node must respond: start " + node.node(), e);
+                throw e.withHint("every node must respond: start " + node.node());
             }
         }
         var missing = found.values().stream()

@@ -31,7 +31,7 @@ final class BodyCommand implements Callable<Integer> {
     private static final int MAX_BYTES = 64 << 20;
 
     @Mixin
-    private final NodesContext context = new NodesContext();
+    private final CommandContext context = new CommandContext();
 
     @Parameters(index = "0", paramLabel = "ID", description = "the id that 'message find' and 'message dead' show")
     private String id = "";

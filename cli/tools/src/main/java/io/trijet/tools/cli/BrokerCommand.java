@@ -26,8 +26,8 @@ public final class BrokerCommand {
     private static final long LOOK_MILLIS = 500;
 
     @Command(description = "Lists the broker names and, for new ones, the nodes that have not opened them yet.")
-    int list(@Mixin NodesContext context) throws Failure, InterruptedException {
-        try (var api = leader(context)) {
+    int list(@Mixin CommandContext context) throws Failure, InterruptedException {
+        try (var api = context.nodes().anyToLeader()) {
             var names = api.get("/v1/broker-names", BrokerNames.class, PATIENCE);
             context.output.print(names, () -> table(names));
         }
@@ -42,11 +42,11 @@ public final class BrokerCommand {
                         + " except FIFO topics, whose messages would move to other queues."
             })
     int add(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = "NAME", description = "for example broker-d; it cannot be removed later")
                     String name)
             throws Failure, InterruptedException {
-        try (var api = leader(context)) {
+        try (var api = context.nodes().anyToLeader()) {
             api.post("/v1/broker-names", Map.of("name", name), PATIENCE);
             var names = awaitOpened(api, name);
             return context.done(names, reported(names, name));
@@ -83,7 +83,9 @@ public final class BrokerCommand {
                         + " node has a replica. The keys that FIFO topics have on it move to other queues."
             })
     int close(
-            @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
+            @Mixin CommandContext context,
+            @Mixin Confirmation confirmation,
+            @Parameters(paramLabel = "NAME") String name)
             throws Failure {
         offer(context, confirmation, name, false);
         return context.done(Map.of("closed", name), "producers will switch to the other broker names within 30 s");
@@ -91,13 +93,15 @@ public final class BrokerCommand {
 
     @Command(description = "Reopens a closed broker name to producers. Keys of FIFO topics move back to it.")
     int open(
-            @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
+            @Mixin CommandContext context,
+            @Mixin Confirmation confirmation,
+            @Parameters(paramLabel = "NAME") String name)
             throws Failure {
         offer(context, confirmation, name, true);
         return context.done(Map.of("open", name), "producers will use " + name + " again within 30 s");
     }
 
-    private static void offer(NodesContext context, Confirmation confirmation, String name, boolean isOffered)
+    private static void offer(CommandContext context, Confirmation confirmation, String name, boolean isOffered)
             throws Failure {
         var admin = context.admin();
         confirmation.ask(orderWarnings(admin, name, isOffered), context.output::report);
@@ -126,13 +130,6 @@ public final class BrokerCommand {
         if (added.rejectsProducers())
             return "the cluster has " + name + ", which is closed to producers: trijet broker open " + name;
         return "the cluster has " + name + ": it is advertised to consumers now, and to producers in a minute";
-    }
-
-    private static HttpApi leader(NodesContext context) throws Failure, InterruptedException {
-        return context.nodes()
-                .toLeader(account -> 2)
-                .orElseThrow(() -> new Failure(
-                        ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
     }
 
     private static String table(BrokerNames names) {

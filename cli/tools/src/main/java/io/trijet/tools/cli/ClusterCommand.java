@@ -33,7 +33,7 @@ public final class ClusterCommand {
                         + " restarts the node and waits until it has caught up. Progress goes to standard error."
             })
     int restart(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(
                             names = "--rolling",
                             required = true,
@@ -45,7 +45,7 @@ public final class ClusterCommand {
         var lab = nodes.askLab()
                 .orElseThrow(() -> new Failure(
                         ExitCode.UNREACHABLE,
-                        "no lab is responding at " + context.connections.lab.url()
+                        "no lab is responding at " + context.cluster().lab.url()
                                 + ", and only the lab can start nodes",
                         "specify the lab with --url; on real machines,"
                                 + " run trijet node drain NODE and restart the service, one node at a time"));
@@ -57,7 +57,7 @@ public final class ClusterCommand {
                             + "', where a restarted master does not regain leadership automatically",
                     "restart its slaves one by one, then promote one and restart the master");
         long began = System.nanoTime();
-        try (var api = context.connections.lab()) {
+        try (var api = context.cluster().lab()) {
             var urls = new LinkedHashMap<String, String>();
             for (var node : nodes.all(Optional.of(lab))) urls.put(node.node(), node.http());
             var restarting = new ThroughLab(urls, api);

@@ -14,23 +14,33 @@ import java.util.function.BiConsumer;
 import picocli.CommandLine.Mixin;
 
 /// The common part of the commands that talk to a cluster: its address and the output format.
-abstract class CommandContext {
+class CommandContext {
     @Mixin
     final Output output = new Output();
 
-    abstract Connections cluster();
+    @Mixin
+    private final Connections cluster = new Connections();
+
+    final Connections cluster() {
+        return cluster;
+    }
+
+    /// Asks the nodes over HTTP.
+    final Nodes nodes() {
+        return new Nodes(cluster);
+    }
 
     /// Asks the brokers that the name servers name, as `mqadmin` does.
     final ClusterAdmin admin() throws Failure {
-        return Connections.admin(cluster().nameServers());
+        return Connections.admin(cluster.nameServers());
     }
 
     final UserAdmin users() throws Failure {
-        return new UserAdmin(Connections.parseNameServers(cluster().nameServers()));
+        return new UserAdmin(Connections.parseNameServers(cluster.nameServers()));
     }
 
     final SettingsAdmin settings() throws Failure {
-        return new SettingsAdmin(Connections.parseNameServers(cluster().nameServers()));
+        return new SettingsAdmin(Connections.parseNameServers(cluster.nameServers()));
     }
 
     final Admins admins() throws Failure {

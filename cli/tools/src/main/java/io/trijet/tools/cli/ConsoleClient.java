@@ -18,10 +18,10 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
     private static final Duration QUICK = Duration.ofSeconds(3);
 
-    static ConsoleClient of(NodesContext context) throws Failure, InterruptedException {
+    static ConsoleClient of(CommandContext context) throws Failure, InterruptedException {
         var nodes = context.nodes();
         try {
-            for (var node : nodes.all(nodes.lab()))
+            for (var node : nodes.all())
                 if (Nodes.status(node.http()).isPresent()) return new ConsoleClient(new HttpApi(node.http()));
         } catch (Failure e) {
             if (e.code() != ExitCode.REJECTED) throw e;
@@ -31,9 +31,9 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
     }
 
     /// For a user who may not look at the cluster, and so cannot ask for its nodes.
-    private static Optional<ConsoleClient> ofTeam(NodesContext context) throws Failure, InterruptedException {
+    private static Optional<ConsoleClient> ofTeam(CommandContext context) throws Failure, InterruptedException {
         for (var url :
-                context.connections.nodes().stream().flatMap(List::stream).toList()) {
+                context.cluster().nodes().stream().flatMap(List::stream).toList()) {
             var node = new HttpApi(url);
             try {
                 node.get(PATH + "access", QUICK);
@@ -58,7 +58,7 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
     }
 
     /// Asks one question.
-    static <T> T get(NodesContext context, String name, Map<String, String> query, Class<T> type)
+    static <T> T get(CommandContext context, String name, Map<String, String> query, Class<T> type)
             throws Failure, InterruptedException {
         try (var console = of(context)) {
             return console.get(name, query, type);

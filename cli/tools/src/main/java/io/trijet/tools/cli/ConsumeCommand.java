@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
@@ -35,7 +34,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private static final int SHOWN_CHARS = 120;
 
     @Mixin
-    private BrokerContext context = new BrokerContext();
+    private CommandContext context = new CommandContext();
 
     @Mixin
     private TopicArgument topic = new TopicArgument();
@@ -131,7 +130,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         var found = new StringJoiner(";");
         var reasons = new StringJoiner("; ");
         for (var address : nameServers) {
-            try (var _ = RemotingClient.connect(address, CONNECT, OwnCredentials.identity())) {
+            try (var _ = OwnCredentials.connect(address, CONNECT)) {
                 found.add(address.toString());
             } catch (IOException e) {
                 reasons.add(address + ": " + e.getMessage());

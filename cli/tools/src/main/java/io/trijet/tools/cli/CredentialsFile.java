@@ -56,12 +56,7 @@ record CredentialsFile(Path place, Path fresh) {
         try {
             change.make();
         } catch (Failure e) {
-            if (e.code() == ExitCode.TRY_AGAIN)
-                throw new Failure(
-                        e.code(),
-                        String.valueOf(e.getMessage()),
-                        "if the change was made, the secret is in " + fresh,
-                        e);
+            if (e.code() == ExitCode.TRY_AGAIN) throw e.withHint("if the change was made, the secret is in " + fresh);
             delete();
             throw e;
         }

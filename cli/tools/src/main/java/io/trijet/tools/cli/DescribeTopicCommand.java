@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows a topic's retained messages, its producers with their rates, and its consumer groups.")
 final class DescribeTopicCommand implements Callable<Integer> {
     @Mixin
-    private final NodesContext context = new NodesContext();
+    private final CommandContext context = new CommandContext();
 
     @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic = "";

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
         })
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
-    private BrokerContext context = new BrokerContext();
+    private CommandContext context = new CommandContext();
 
     @Override
     public Integer call() throws Failure {

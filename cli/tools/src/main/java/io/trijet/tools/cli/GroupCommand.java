@@ -32,7 +32,7 @@ public final class GroupCommand {
             String group, boolean consumes, boolean broadcasts, boolean orderly, int maxRetries, String retryDelays) {}
 
     @Command(description = "Lists all groups with their settings.")
-    int list(@Mixin BrokerContext context) throws Failure {
+    int list(@Mixin CommandContext context) throws Failure {
         var rows = context.admin().groups().stream()
                 .map(group -> new Row(
                         group.name(),
@@ -98,7 +98,7 @@ public final class GroupCommand {
     @Command(
             description = "Creates a group with default settings. With options,"
                     + " an existing group is updated and keeps its other settings.")
-    int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
+    int create(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
             throws Failure {
         var fresh = options.changed(GroupConfig.named(group));
         var known = options.isEmpty() ? List.<GroupConfig>of() : context.admin().groups();
@@ -109,7 +109,7 @@ public final class GroupCommand {
 
     @Command(description = "Deletes a consumer group.")
     int delete(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = GROUP) String group,
             @Option(names = "--with-offsets", description = "also delete its offsets") boolean withOffsets,
             @Option(names = "--if-exists", description = "do not fail if the group does not exist") boolean mayLack)
@@ -132,7 +132,7 @@ public final class GroupCommand {
     @Command(
             description = "Shows why a group is lagging: the cause, rates,"
                     + " clients with their subscriptions, and the owner of each queue.")
-    int describe(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
+    int describe(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         var page = ConsoleClient.get(context, "consumer", Map.of("name", group), ConsolePages.ConsumerPage.class);
         context.output.print(page, () -> new GroupReport(page, System.currentTimeMillis()).text());
@@ -142,18 +142,18 @@ public final class GroupCommand {
     @Command(
             description = "Stops deliveries to a group. Its consumers stay connected,"
                     + " and finish the messages that they already have.")
-    int pause(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
+    int pause(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         return setPaused(context, group, true);
     }
 
     @Command(description = "Resumes deliveries to a paused group from where it stopped.")
-    int resume(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
+    int resume(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         return setPaused(context, group, false);
     }
 
-    private static int setPaused(NodesContext context, String group, boolean isPaused)
+    private static int setPaused(CommandContext context, String group, boolean isPaused)
             throws Failure, InterruptedException {
         var change = Map.of("consumer", group, "paused", isPaused);
         try (var console = ConsoleClient.of(context)) {
@@ -173,7 +173,7 @@ public final class GroupCommand {
             long last) {}
 
     @Command(description = "Shows a group's offsets and lag for each queue.")
-    int status(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
+    int status(@Mixin CommandContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
         var admin = context.admin();
         var queues = admin.consumeStats(group);
         if (KnownNames.lacksGroup(admin, group)) {

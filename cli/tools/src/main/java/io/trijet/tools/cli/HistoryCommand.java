@@ -27,7 +27,7 @@ public final class HistoryCommand implements Callable<Integer> {
     private static final int MAX_ROWS = 12;
 
     @Mixin
-    private final NodesContext context = new NodesContext();
+    private final CommandContext context = new CommandContext();
 
     @Option(
             names = "--last",

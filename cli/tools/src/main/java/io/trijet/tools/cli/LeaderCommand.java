@@ -38,7 +38,7 @@ public final class LeaderCommand {
             description = "Transfers leadership of a broker name to NODE, once NODE has caught up."
                     + " Exit code 77: rejected; the reason is printed.")
     int transfer(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(
                             names = {"--broker-name", "--group"},
                             paramLabel = "NAME",

@@ -25,7 +25,7 @@ final class MembershipChange {
     private static final int DEFAULT_REPLICATION_FACTOR = 3;
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Option(
             names = "--dry-run",
@@ -56,7 +56,7 @@ final class MembershipChange {
                     ExitCode.USAGE,
                     "--cancel cannot be used with copies",
                     "set the previous replication factor instead");
-        try (var api = leader()) {
+        try (var api = context.nodes().anyToLeader()) {
             var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
             api.post(
                     "/v1/voters",
@@ -82,7 +82,7 @@ final class MembershipChange {
     int place(Map<String, String> racks) throws Failure, InterruptedException {
         if (isCancelled)
             throw new Failure(ExitCode.USAGE, "--cancel cannot be used with racks", "set the previous racks instead");
-        try (var api = leader()) {
+        try (var api = context.nodes().anyToLeader()) {
             var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
             requireThere(before, racks.keySet());
             api.post("/v1/voters", Map.of("nodes", before.wanted(), "racks", racks, "dryRun", isDry), PATIENCE);
@@ -97,13 +97,6 @@ final class MembershipChange {
 
     private static String nodes(int replicationFactor) {
         return replicationFactor == 0 ? "all nodes" : replicationFactor + " nodes, and the first broker name on all";
-    }
-
-    private HttpApi leader() throws Failure, InterruptedException {
-        return context.nodes()
-                .toLeader(account -> 2)
-                .orElseThrow(() -> new Failure(
-                        ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
     }
 
     /// The nodes in `coming` become members and voters, and those in `going` are removed. `replicationFactor` is as in
@@ -122,7 +115,7 @@ final class MembershipChange {
     private int change(Collection<String> coming, Collection<String> going, List<NewNode> added, OptionalInt chosen)
             throws Failure, InterruptedException {
         NodeActions.requireLinger(linger);
-        try (var api = leader()) {
+        try (var api = context.nodes().anyToLeader()) {
             var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
             requireKnown(before, added);
             requireThere(before, going);

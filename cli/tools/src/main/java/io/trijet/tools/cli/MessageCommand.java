@@ -70,7 +70,8 @@ public final class MessageCommand {
     @Command(
             description = "Lists up to 20 messages of a topic: the newest,"
                     + " those with an id or a key, or those stored since a time.")
-    int find(@Mixin NodesContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
+    int find(
+            @Mixin CommandContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
             throws Failure, InterruptedException {
         var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
         if (page.messages().isEmpty()) KnownNames.explainTopic(context, topic);
@@ -80,7 +81,7 @@ public final class MessageCommand {
     @Command(
             description =
                     "Lists the newest dead letters of a consumer group: the messages that exhausted their retries.")
-    int dead(@Mixin NodesContext context, @Parameters(paramLabel = "GROUP") String group)
+    int dead(@Mixin CommandContext context, @Parameters(paramLabel = "GROUP") String group)
             throws Failure, InterruptedException {
         var page = get(context, "dead-letters", Map.of(CONSUMER, group));
         if (page.messages().isEmpty()) KnownNames.explainGroup(context, group);
@@ -94,7 +95,7 @@ public final class MessageCommand {
                 "Without --id, redrives all that have never been redriven."
             })
     int again(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = "GROUP") String group,
             @Option(names = "--id", description = "only this dead letter, even if it was redriven before")
                     Optional<String> id)
@@ -125,7 +126,7 @@ public final class MessageCommand {
                 cause);
     }
 
-    private static List<ListedMessage> wanted(NodesContext context, String group, Optional<String> id)
+    private static List<ListedMessage> wanted(CommandContext context, String group, Optional<String> id)
             throws Failure, InterruptedException {
         var found = new ArrayList<ListedMessage>();
         var query = Map.of(CONSUMER, group);
@@ -146,7 +147,7 @@ public final class MessageCommand {
         return letter.sentAgainAtMillis().map(List::size).orElse(0);
     }
 
-    private static MessagePage get(NodesContext context, String name, Map<String, String> query)
+    private static MessagePage get(CommandContext context, String name, Map<String, String> query)
             throws Failure, InterruptedException {
         return ConsoleClient.get(context, name, query, MessagePage.class);
     }
@@ -160,7 +161,7 @@ public final class MessageCommand {
         }
     }
 
-    private static int print(NodesContext context, MessagePage page) {
+    private static int print(CommandContext context, MessagePage page) {
         var messages = page.messages().stream().map(Shown::of).toList();
         context.output.print(
                 messages,

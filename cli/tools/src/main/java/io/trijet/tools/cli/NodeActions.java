@@ -48,7 +48,7 @@ public final class NodeActions {
                         + " (mode raft), finishes its requests, and accepts no new ones until it is restarted."
             })
     int drain(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(
                             names = "--linger",
                             paramLabel = "TIME",
@@ -174,7 +174,7 @@ public final class NodeActions {
                         + " messages by that amount. Rejected if the clock differs from those of most other nodes."
             })
     int confirmClock(
-            @Mixin NodesContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)
+            @Mixin CommandContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)
             throws Failure, InterruptedException {
         try (var api = context.nodes().api(node)) {
             api.post("/v1/clock/confirm", Map.of(), PATIENCE);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.answer.AnswerJson;
-import io.trijet.api.answer.ClusterVoters;
 import io.trijet.api.answer.LabAnswers.LabCluster;
 import io.trijet.api.answer.NodeStatus;
 import io.trijet.api.answer.ReplicationReport;
@@ -40,6 +38,11 @@ record Nodes(Connections connections) {
     }
 
     /// Those that the lab knows, or all that can be found from the ones that answer.
+    List<ClusterStatus.Node> all() throws Failure, InterruptedException {
+        return all(lab());
+    }
+
+    /// The same for a caller that has asked the lab already.
     List<ClusterStatus.Node> all(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var nodes = named(lab);
         if (lab.isEmpty()) addOtherPorts(nodes);
@@ -149,7 +152,7 @@ record Nodes(Connections connections) {
 
     /// The HTTP of one node that is known.
     HttpApi api(String node) throws Failure, InterruptedException {
-        var known = all(lab());
+        var known = all();
         for (var candidate : known) if (candidate.node().equals(node)) return new HttpApi(candidate.http());
         throw new Failure(
                 ExitCode.USAGE,
@@ -163,12 +166,19 @@ record Nodes(Connections connections) {
     /// The first node that answers and passes on to a leader what only that can do: one whose `level` is not the
     /// first.
     Optional<HttpApi> toLeader(ToIntFunction<ReplicationReport> level) throws Failure, InterruptedException {
-        for (var node : all(lab())) {
+        for (var node : all()) {
             var account = replication(node.http());
             if (account.isPresent() && level.applyAsInt(account.get()) > 1)
                 return Optional.of(new HttpApi(node.http()));
         }
         return Optional.empty();
+    }
+
+    /// The first node that answers, for changes of the cluster's nodes and broker names.
+    HttpApi anyToLeader() throws Failure, InterruptedException {
+        return toLeader(_ -> Integer.MAX_VALUE)
+                .orElseThrow(() -> new Failure(
+                        ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
     }
 
     ClusterStatus status() throws Failure, InterruptedException {
@@ -194,10 +204,6 @@ record Nodes(Connections connections) {
     /// Empty if the node does not answer, or not yet.
     static Optional<ReplicationReport> replication(String url) throws InterruptedException {
         return ask(url, "/v1/replication").map(ReplicationReport::of);
-    }
-
-    static Optional<ClusterVoters> voters(String url) throws InterruptedException {
-        return ask(url, "/v1/voters").map(answer -> AnswerJson.read(answer, ClusterVoters.class));
     }
 
     private static Optional<JsonNode> ask(String url, String path) throws InterruptedException {

@@ -14,14 +14,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options for the old cluster's address and credentials, together with the usual ones for this cluster.
 final class OldClusterOptions extends CommandContext {
-    @Mixin
-    private final Connections cluster = new Connections();
-
     @Option(
             names = "--from",
             paramLabel = "HOST:9876;...",
@@ -41,14 +37,9 @@ final class OldClusterOptions extends CommandContext {
             description = "PEM file with the issuers of the old cluster's certificates, if it uses TLS")
     private Optional<Path> trust = Optional.empty();
 
-    @Override
-    Connections cluster() {
-        return cluster;
-    }
-
     /// This cluster.
     RemoteCluster own() throws Failure {
-        return new RemoteCluster(Connections.parseNameServers(cluster.nameServers()), OwnCredentials.identity());
+        return new RemoteCluster(Connections.parseNameServers(cluster().nameServers()), OwnCredentials.identity());
     }
 
     /// Distinguishes this cluster's broker names from the old ones, which may be registered with the same name
@@ -77,13 +68,13 @@ final class OldClusterOptions extends CommandContext {
 
     /// Clients may use this cluster's name servers, too, if its old brokers register there.
     private String configured() throws Failure {
-        var file = cluster.file();
+        var file = cluster().file();
         if (file.isEmpty()) return "";
         var values = file.get().values();
         var theirs = values.getOrDefault("register-with", "");
         boolean areRegistered =
                 values.getOrDefault("foreign-brokers", "").strip().equalsIgnoreCase("true");
-        return areRegistered ? theirs + ";" + cluster.nameServers() : theirs;
+        return areRegistered ? theirs + ";" + cluster().nameServers() : theirs;
     }
 
     private CallerIdentity identity() throws Failure {

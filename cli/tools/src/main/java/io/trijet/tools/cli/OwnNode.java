@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.OwnAddresses;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.List;
 
 /// The only node that runs on this machine, for commands that are given no node.
@@ -17,7 +14,7 @@ final class OwnNode {
     /// Its name.
     static String among(List<ClusterStatus.Node> nodes) throws Failure {
         var here = nodes.stream()
-                .filter(node -> isHere(URI.create(node.http()).getHost()))
+                .filter(node -> OwnAddresses.has(URI.create(node.http()).getHost()))
                 .map(ClusterStatus.Node::node)
                 .toList();
         if (here.size() == 1) return here.getFirst();
@@ -27,14 +24,5 @@ final class OwnNode {
                         ? "no node is responding on this machine"
                         : "this machine has more than one node: " + String.join(", ", here),
                 "specify the node");
-    }
-
-    private static boolean isHere(String host) {
-        try {
-            var ip = InetAddress.getByName(host);
-            return ip.isLoopbackAddress() || NetworkInterface.getByInetAddress(ip) != null;
-        } catch (UnknownHostException | SocketException _) {
-            return false;
-        }
     }
 }

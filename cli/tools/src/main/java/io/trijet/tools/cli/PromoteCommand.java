@@ -25,7 +25,7 @@ public final class PromoteCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Parameters(paramLabel = "NODE", description = "for example n1")
     private String node = "";
@@ -75,7 +75,7 @@ public final class PromoteCommand implements Callable<Integer> {
     private Promotion promote(Nodes nodes, String name) throws Failure, InterruptedException {
         var lab = nodes.lab();
         if (lab.isPresent()) {
-            try (var api = context.connections.lab()) {
+            try (var api = context.cluster().lab()) {
                 var body = Map.of("node", node, "acceptDataLoss", acceptDataLoss);
                 return api.post("/v1/groups/" + name + "/promote", body, LabPromotion.class, PATIENCE)
                         .outcome()

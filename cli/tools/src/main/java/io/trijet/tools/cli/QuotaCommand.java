@@ -119,7 +119,7 @@ public final class QuotaCommand {
     record Row(String who, Map<String, String> quotas) {}
 
     @Command(description = "All quotas.")
-    int list(@Mixin BrokerContext context) throws Failure {
+    int list(@Mixin CommandContext context) throws Failure {
         var rows = new ArrayList<Row>();
         context.settings().all().scopes().forEach((scope, values) -> {
             var quotas = new TreeMap<String, String>();
@@ -142,7 +142,7 @@ public final class QuotaCommand {
                 "Sets quotas, with immediate effect. Quotas that are not specified stay unchanged.",
                 "'unlimited' overrides a quota set for '*'."
             })
-    int set(@Mixin BrokerContext context, @ArgGroup(multiplicity = "1") Who who, @Mixin Values values) throws Failure {
+    int set(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Who who, @Mixin Values values) throws Failure {
         var scope = who.scope();
         var settings = values.settings();
         context.settings().change(scope, new SettingsChange(settings, List.of()));
@@ -155,14 +155,14 @@ public final class QuotaCommand {
     }
 
     @Command(description = "Removes all quotas of a user, client, topic or group. Those set for '*' then apply.")
-    int remove(@Mixin BrokerContext context, @ArgGroup(multiplicity = "1") Who who) throws Failure {
+    int remove(@Mixin CommandContext context, @ArgGroup(multiplicity = "1") Who who) throws Failure {
         var keys = Arrays.stream(QuotaKind.values()).map(QuotaKind::key).toList();
         context.settings().change(who.scope(), new SettingsChange(new TreeMap<>(), keys));
         return context.done(Map.of("who", who.scope().toString()), who.scope() + " has no quota of its own");
     }
 
     @Command(description = "Shows who exceeded a quota in the last minute, and which consumer groups were throttled.")
-    int throttled(@Mixin NodesContext context) throws Failure, InterruptedException {
+    int throttled(@Mixin CommandContext context) throws Failure, InterruptedException {
         var list = ConsoleClient.get(context, "quotas", Map.of(), AccessPages.QuotaList.class);
         if (!list.missing().isEmpty())
             context.output.report("warning: no response from " + String.join(", ", list.missing()));

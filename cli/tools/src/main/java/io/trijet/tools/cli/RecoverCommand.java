@@ -35,7 +35,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private static final String POSSIBLE = "possible";
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Option(
             names = "--broker-name",

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
                 + " after a preview of what it will skip or receive again. Its consumers may keep running.")
 final class ResetCommand implements Callable<Integer> {
     @Mixin
-    private final NodesContext context = new NodesContext();
+    private final CommandContext context = new CommandContext();
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
@@ -121,7 +121,7 @@ final class ResetCommand implements Callable<Integer> {
             } catch (Failure e) {
                 if (done == 0) throw e;
                 var hint = "at least " + done + " of " + moves.size() + " queues were reset; run the command again";
-                throw new Failure(e.code(), String.valueOf(e.getMessage()), hint, e);
+                throw e.withHint(hint);
             }
         }
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         })
 final class RotateCommand implements Callable<Integer> {
     @Mixin
-    private final BrokerContext context = new BrokerContext();
+    private final CommandContext context = new CommandContext();
 
     @Mixin
     private final UserCommand.NewSecret secret = new UserCommand.NewSecret();

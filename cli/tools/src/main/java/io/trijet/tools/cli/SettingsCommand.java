@@ -45,7 +45,7 @@ public final class SettingsCommand {
                         + " and asks for confirmation on a terminal."
             })
     int set(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(names = "--node", paramLabel = NODE, description = OF_NODE) Optional<String> node,
             @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "for example retention=48h")
                     Map<String, String> values,
@@ -56,7 +56,7 @@ public final class SettingsCommand {
 
     @Command(description = "Reverts keys to the value from the cluster, the node's file or the default.")
     int unset(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(names = "--node", paramLabel = NODE, description = OF_NODE) Optional<String> node,
             @Parameters(paramLabel = "KEY", arity = "1..*", description = "for example retention") List<String> keys,
             @Mixin Confirmation confirmation)
@@ -68,7 +68,7 @@ public final class SettingsCommand {
         return node.map(SettingScope::ofNode).orElse(SettingScope.CLUSTER).toString();
     }
 
-    private static int change(NodesContext context, Confirmation confirmation, Changed change)
+    private static int change(CommandContext context, Confirmation confirmation, Changed change)
             throws Failure, InterruptedException {
         var request = Map.of("scope", change.scope, "set", change.set, "remove", change.unset);
         var keys = change.unset.isEmpty() ? change.set.keySet() : change.unset;
@@ -91,7 +91,7 @@ public final class SettingsCommand {
                         + " node's start, and cluster or node for values set at runtime."
             })
     int show(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(names = "--node", paramLabel = NODE, description = "default: the first node that responds")
                     Optional<String> node,
             @Option(names = "--all", description = "also show keys that have their default value") boolean all,

@@ -30,7 +30,7 @@ final class SettingsWarnings {
             throws Failure, InterruptedException {
         if (keys.stream().noneMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)))) return List.of();
         var previews = new ArrayList<DeletionPreview>();
-        for (var node : nodes.all(nodes.lab())) {
+        for (var node : nodes.all()) {
             var preview = preview(node.http(), request);
             if (preview.isEmpty()) continue;
             previews.add(preview.get());

@@ -19,7 +19,7 @@ public final class StatusCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Option(names = "--watch", description = "refresh continuously, until Ctrl-C")
     private boolean watch;

@@ -4,7 +4,7 @@ package io.trijet.tools.cli;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.protocol.name.Names;
+import io.trijet.tools.apply.PresentState;
 import io.trijet.tools.apply.ReservedSize;
 import io.trijet.tools.apply.ReservedTime;
 import io.trijet.tools.apply.TopicChange;
@@ -44,7 +44,7 @@ public final class TopicCommand {
 
     @Command(description = "Lists all topics with their queues.")
     int list(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Option(names = "--all", description = "include system, retry and dead-letter topics") boolean all)
             throws Failure {
         var admin = context.admin();
@@ -53,7 +53,8 @@ public final class TopicCommand {
         var topics = new TreeSet<String>();
         for (var each : byBroker.values()) topics.addAll(each.keySet());
         var rows = topics.stream()
-                .map(topic -> Row.of(TopicAdmin.onEach(topic, byBroker), system.contains(topic) || isSystem(topic)))
+                .map(topic -> Row.of(
+                        TopicAdmin.onEach(topic, byBroker), system.contains(topic) || PresentState.isOfSystem(topic)))
                 .filter(row -> all || !row.system())
                 .toList();
         context.output.print(rows, () -> {
@@ -62,10 +63,6 @@ public final class TopicCommand {
             return hidden == 0 ? table.toString() : table + "and " + hidden + " system topics: --all shows them\n";
         });
         return ExitCode.DONE;
-    }
-
-    private static boolean isSystem(String topic) {
-        return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent() || topic.endsWith(Names.REPLY_SUFFIX);
     }
 
     /// The settings that `create` takes. What is not given stays as it is.
@@ -146,7 +143,7 @@ public final class TopicCommand {
 
     @Command(description = "Creates a topic, or changes it on the broker names that have it.")
     int create(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = TOPIC) String topic,
             @Mixin Wanted wanted,
             @Mixin Confirmation confirmation)
@@ -185,7 +182,7 @@ public final class TopicCommand {
 
     @Command(description = "Deletes a topic. Its messages can no longer be read.")
     int delete(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = TOPIC) String topic,
             @Option(names = "--if-exists", description = "do not fail if the topic does not exist") boolean mayLack,
             @Mixin Confirmation confirmation)
@@ -210,7 +207,7 @@ public final class TopicCommand {
             @JsonProperty("group") String brokerName, int queue, long min, long max, long messages, long lastUpdate) {}
 
     @Command(description = "Shows the offset range of each queue of a topic.")
-    int status(@Mixin BrokerContext context, @Parameters(paramLabel = TOPIC) String topic) throws Failure {
+    int status(@Mixin CommandContext context, @Parameters(paramLabel = TOPIC) String topic) throws Failure {
         var rows = context.admin().topicStats(topic).entrySet().stream()
                 .map(entry -> new QueueRow(
                         entry.getKey().brokerName(),

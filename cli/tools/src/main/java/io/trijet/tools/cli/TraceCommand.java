@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 final class TraceCommand implements Callable<Integer> {
 
     @Mixin
-    private final NodesContext context = new NodesContext();
+    private final CommandContext context = new CommandContext();
 
     @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic = "";
@@ -68,7 +68,7 @@ final class TraceCommand implements Callable<Integer> {
         var nodes = context.nodes();
         var accounts = new LinkedHashMap<String, Optional<ReplicationReport>>();
         Optional<String> answers = Optional.empty();
-        for (var node : nodes.all(nodes.lab())) {
+        for (var node : nodes.all()) {
             var account = Nodes.replication(node.http());
             accounts.put(node.node(), account);
             if (answers.isEmpty() && account.isPresent()) answers = Optional.of(node.http());

@@ -30,7 +30,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     private static final int FIRST_LEVEL = 1;
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Option(names = "--finish", description = "finish the upgrade, once every node has the new version")
     private boolean finish;
@@ -60,7 +60,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     private static Progress progress(Nodes nodes) throws Failure, InterruptedException {
         var versions = new ArrayList<Version>();
         int level = FIRST_LEVEL;
-        for (var node : nodes.all(nodes.lab())) {
+        for (var node : nodes.all()) {
             var page = Nodes.status(node.http());
             var replication = Nodes.replication(node.http());
             level = Math.max(

@@ -135,7 +135,7 @@ public final class UserCommand {
                 "For a user with two secrets it shows when each was last used,"
                         + " accurate to about a minute, and until when the old one is valid."
             })
-    int list(@Mixin BrokerContext context) throws Failure {
+    int list(@Mixin CommandContext context) throws Failure {
         var rows = context.users().accounts().stream().map(Row::of).toList();
         return context.list(
                 rows,
@@ -161,7 +161,7 @@ public final class UserCommand {
             description = "Creates a user, and prints its access key and secret"
                     + " in the format of a client's credentials file.")
     int create(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Mixin NewSecret secret,
             @Parameters(paramLabel = USER) String user,
             @Option(names = "--super", description = "create a super user, which has all permissions") boolean isSuper)
@@ -174,7 +174,7 @@ public final class UserCommand {
     }
 
     @Command(description = "Gives a user a new secret. The old one is revoked at once.")
-    int secret(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
+    int secret(@Mixin CommandContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
         return secret.give(
                 context,
@@ -190,7 +190,7 @@ public final class UserCommand {
                         + " it needs the data directory that -c names, and no secret. A stopped node"
                         + " applies the change when it starts. The node's log and audit log record it."
             })
-    int recover(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
+    int recover(@Mixin CommandContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
         var data = context.cluster()
                 .ownFile()
@@ -215,7 +215,7 @@ public final class UserCommand {
                         + " 'trijet acl allow Role:developers ...' creates a role."
             })
     int roles(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Parameters(index = "0", paramLabel = USER) String user,
             @Parameters(index = "1..*", paramLabel = "ROLE") List<String> roles,
             @Option(names = "--none", description = "remove all roles") boolean isNone)
@@ -229,20 +229,20 @@ public final class UserCommand {
     }
 
     @Command(description = "Enables a disabled user.")
-    int enable(@Mixin BrokerContext context, @Parameters(paramLabel = USER) String user) throws Failure {
+    int enable(@Mixin CommandContext context, @Parameters(paramLabel = USER) String user) throws Failure {
         context.users().update(new UserInfo(user, Optional.empty(), Optional.empty(), Optional.of(true)));
         return isNow(context, user, "enabled");
     }
 
     @Command(description = "Disables a user: its requests are rejected from now on.")
-    int disable(@Mixin BrokerContext context, @Parameters(paramLabel = USER) String user) throws Failure {
+    int disable(@Mixin CommandContext context, @Parameters(paramLabel = USER) String user) throws Failure {
         context.users().update(new UserInfo(user, Optional.empty(), Optional.empty(), Optional.of(false)));
         return isNow(context, user, "disabled");
     }
 
     @Command(description = "Deletes a user and its policies.")
     int delete(
-            @Mixin BrokerContext context,
+            @Mixin CommandContext context,
             @Parameters(paramLabel = USER) String user,
             @Option(names = "--if-exists", description = "do not fail if the user does not exist") boolean mayLack)
             throws Failure {

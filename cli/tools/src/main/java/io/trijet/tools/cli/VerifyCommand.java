@@ -21,12 +21,12 @@ public final class VerifyCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
     @Mixin
-    private NodesContext context = new NodesContext();
+    private CommandContext context = new CommandContext();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         context.output.report("reading every message back from every live replica ...");
-        try (var lab = context.connections.lab()) {
+        try (var lab = context.cluster().lab()) {
             var verdict = lab.post("/v1/verify", Map.of(), Verification.class, PATIENCE);
             context.output.print(verdict, () -> toText(verdict));
             return verdict.ok() ? ExitCode.DONE : ExitCode.NO;

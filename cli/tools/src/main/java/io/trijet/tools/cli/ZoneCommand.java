@@ -40,7 +40,7 @@ public final class ZoneCommand {
                         + " If that zone is also lost, these messages are lost.",
                 "Exit code 0: every node that responds is relaxed."
             })
-    int relax(@Mixin NodesContext context) throws Failure, InterruptedException {
+    int relax(@Mixin CommandContext context) throws Failure, InterruptedException {
         var answers = context.nodes().answers();
         var outcome = change(answers, true);
         context.done(outcome, outcome.toText());
@@ -59,7 +59,7 @@ public final class ZoneCommand {
                 "Exit code 0: every node enforces it; 1: some may still be relaxed."
             })
     int enforce(
-            @Mixin NodesContext context,
+            @Mixin CommandContext context,
             @Option(names = "--force", description = "even if sends will then fail") boolean force)
             throws Failure, InterruptedException {
         var answers = context.nodes().answers();

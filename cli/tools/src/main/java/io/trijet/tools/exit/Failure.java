@@ -32,6 +32,11 @@ public class Failure extends Exception {
         }
     }
 
+    /// The same failure with another hint.
+    public Failure withHint(String other) {
+        return new Failure(code, String.valueOf(getMessage()), other, this);
+    }
+
     /// Of `ExitCode`.
     public int code() {
         return code;
