@@ -82,7 +82,10 @@ record Settings<C extends NamedConfig<C>>(
                     member("broadcasts", Values.TRUTH, "consumeBroadcastEnable", GroupConfig::broadcastEnabled),
                     member("ordered", Values.TRUTH, "consumeMessageOrderly", GroupConfig::orderly),
                     member(
-                            "max-retries", Values.count(-1, Integer.MAX_VALUE), "retryMaxTimes", GroupConfig::maxRetries),
+                            "max-retries",
+                            Values.count(-1, Integer.MAX_VALUE),
+                            "retryMaxTimes",
+                            GroupConfig::maxRetries),
                     member("retry-queues", Values.count(0, 64), "retryQueueNums", GroupConfig::retryQueues),
                     new Setting<>(
                             "retry-delays",

@@ -71,7 +71,9 @@ public final class MessageCommand {
             description = "Lists up to 20 messages of a topic: the newest,"
                     + " those with an id or a key, or those stored since a time.")
     int find(
-            @Mixin CommandContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
+            @Mixin CommandContext context,
+            @Parameters(paramLabel = "TOPIC") String topic,
+            @ArgGroup @Nullable Mark mark)
             throws Failure, InterruptedException {
         var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
         if (page.messages().isEmpty()) KnownNames.explainTopic(context, topic);
