@@ -272,12 +272,6 @@ public final class BrokerNode implements AutoCloseable {
         return NodeListRule.stillNeeded(nodeList(), next, shards.toList());
     }
 
-    /// The nodes that are to vote in every shard, as far as that is safe and known here; none: those that the
-    /// cluster was formed with.
-    public Set<NodeId> wantedVoters() {
-        return nodes.wanted();
-    }
-
     /// What this node goes by: as it was configured, with the broker names that the cluster got since.
     public NodeConfig config() {
         return config;

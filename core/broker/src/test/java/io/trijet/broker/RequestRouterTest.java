@@ -283,14 +283,14 @@ class RequestRouterTest {
                         .code())
                 .isEqualTo(ResponseCode.QUERY_NOT_FOUND);
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).shard(2).offsets()).hasSize(1);
+        assertThat(cluster.node(0).shard(2).state().offsetCount()).isEqualTo(1);
 
         for (int shard = 0; shard < 3; shard++) {
             var deleted = client(1, shard).ask(RequestCode.DELETE_TOPIC_IN_BROKER, Fields.of("topic", "T"));
             assertThat(deleted.code()).as(deleted.remark()).isZero();
         }
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.node(0).shard(2).offsets()).isEmpty();
+        assertThat(cluster.node(0).shard(2).state().offsetCount()).isZero();
         assertThat(cluster.node(2).view().topics())
                 .extracting(topic -> topic.name())
                 .doesNotContain("T");

@@ -76,7 +76,7 @@ final class BinaryHeader {
             sink.putUtf8(remark);
             sink.setInt(remarkAt, sink.size() - remarkAt - 4);
         }
-        sink.putInt(frame.fields().blockBytes());
+        sink.putInt(frame.fields().bytes());
         sink.put(frame.fields());
     }
 

@@ -41,9 +41,9 @@ final class ByteSink {
     }
 
     void put(Fields fields) {
-        reserve(fields.blockBytes());
+        reserve(fields.bytes());
         fields.copyTo(bytes, size);
-        size += fields.blockBytes();
+        size += fields.bytes();
     }
 
     void putShort(int value) {

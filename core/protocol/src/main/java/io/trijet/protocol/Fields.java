@@ -134,10 +134,6 @@ public final class Fields {
         return new FieldCursor(block, start, end);
     }
 
-    int blockBytes() {
-        return end - start;
-    }
-
     void copyTo(byte[] target, int at) {
         System.arraycopy(block, start, target, at, end - start);
     }

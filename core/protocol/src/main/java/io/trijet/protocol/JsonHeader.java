@@ -28,7 +28,7 @@ final class JsonHeader {
     static void encode(Frame frame, ByteSink sink) {
         sink.putUtf8("{\"code\":");
         sink.putDecimal(frame.code());
-        if (frame.fields().blockBytes() > 0) encodeFields(frame.fields(), sink);
+        if (frame.fields().bytes() > 0) encodeFields(frame.fields(), sink);
         sink.putUtf8(",\"flag\":");
         sink.putDecimal(frame.flag());
         sink.putUtf8(",\"language\":\"");

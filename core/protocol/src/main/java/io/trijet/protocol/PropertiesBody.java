@@ -2,8 +2,6 @@
 package io.trijet.protocol;
 
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 
 /// A body of `key=value` lines.
 final class PropertiesBody {
@@ -16,6 +14,6 @@ final class PropertiesBody {
             throw new InvalidRequestException(
                     ResponseCode.INVALID_PARAMETER,
                     "the properties have " + body.byteSize() + " bytes; at most " + MAX_BYTES + " are accepted");
-        return new String(body.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+        return HeapBytes.text(body);
     }
 }

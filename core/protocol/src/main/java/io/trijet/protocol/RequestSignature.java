@@ -72,7 +72,7 @@ public final class RequestSignature {
     private static void update(Mac mac, Frame request) {
         var fields = new SortedFields(request.fields());
         boolean isOld = request.version() <= ADDED_LATER_UP_TO_VERSION;
-        var values = new byte[request.fields().blockBytes()];
+        var values = new byte[request.fields().bytes()];
         int length = 0;
         for (var field = fields.next(); field != null; field = fields.next()) {
             if (field.nameIs(SIGNATURE) || (isOld && field.nameIs(ADDED_LATER))) continue;

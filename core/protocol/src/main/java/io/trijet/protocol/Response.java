@@ -20,6 +20,10 @@ public record Response(int code, @Nullable String remark, Fields fields, MemoryS
         return new Response(0, null, Fields.NONE, body);
     }
 
+    public static Response ok(Fields fields, MemorySegment body) {
+        return new Response(0, null, fields, body);
+    }
+
     /// What another broker or client answered, to be handed on.
     public static Response of(Frame answer) {
         return new Response(answer.code(), answer.remark(), answer.fields(), answer.body());

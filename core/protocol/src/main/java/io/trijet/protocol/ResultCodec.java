@@ -9,7 +9,6 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.ReceiptHandle;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
@@ -47,9 +46,7 @@ public final class ResultCodec {
             case Result.Invisible(var popped, var invisible) ->
                 Response.ok(times(popped, invisible).build());
             case Result.Routed(var route, var original) ->
-                new Response(
-                        ResponseCode.SUCCESS,
-                        null,
+                Response.ok(
                         original.map(set -> Fields.of(QueueSet.ORIGINAL_FIELD, set.toString()))
                                 .orElse(Fields.NONE),
                         route.encode());
@@ -76,14 +73,10 @@ public final class ResultCodec {
 
     /// From these fields clients build the receipt handles.
     private static Response write(Result.Popped popped) {
-        var body = MemorySegment.ofArray(new byte[Math.toIntExact(popped.bytes())]);
         var offsets = new LinkedHashMap<Integer, List<String>>();
-        long at = 0;
         for (var message : popped.messages()) {
             offsets.computeIfAbsent(MessageCodec.queueId(message, 0), _ -> new ArrayList<>())
                     .add(Long.toString(MessageCodec.queueOffset(message, 0)));
-            MemorySegment.copy(message, 0, body, at, message.byteSize());
-            at += message.byteSize();
         }
         var starts = new StringJoiner(";");
         var places = new StringJoiner(";");
@@ -96,7 +89,7 @@ public final class ResultCodec {
                 .add("restNum", popped.left())
                 .add("startOffsetInfo", starts.toString())
                 .add("msgOffsetInfo", places.toString());
-        return new Response(ResponseCode.SUCCESS, null, fields.build(), body);
+        return Response.ok(fields.build(), HeapBytes.concat(popped.messages()));
     }
 
     private static Fields.Builder times(long poppedMillis, long invisibleMillis) {
@@ -109,7 +102,7 @@ public final class ResultCodec {
     /// The result that another member has sent as `frame`. It keeps none of these bytes.
     public static Result read(Request request, MemorySegment frame, Limits limits) {
         try {
-            var own = MemorySegment.ofArray(frame.toArray(ValueLayout.JAVA_BYTE));
+            var own = HeapBytes.copyOf(frame);
             return read(request, Response.of(FrameCodec.decode(own, limits)));
         } catch (MalformedFrameException
                 | InvalidRequestException

@@ -40,8 +40,7 @@ public record WantedState(
         QUOTAS,
         SETTINGS;
 
-        static final List<String> KEYS =
-                Stream.of(values()).map(Section::key).toList();
+        static final List<String> KEYS = Stream.of(values()).map(Section::key).toList();
 
         String key() {
             return name().toLowerCase(Locale.ROOT);

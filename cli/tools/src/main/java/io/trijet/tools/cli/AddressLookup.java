@@ -101,9 +101,8 @@ final class AddressLookup {
 
     /// The name servers of these nodes; never empty.
     static List<Address> nameServersOf(Nodes nodes) throws Failure {
-        var urls = interruptibly(nodes::all).stream()
-                .map(ClusterStatus.Node::http)
-                .toList();
+        var urls =
+                interruptibly(nodes::all).stream().map(ClusterStatus.Node::http).toList();
         var found = new ArrayList<Address>();
         for (var url : urls) {
             var status = status(url);

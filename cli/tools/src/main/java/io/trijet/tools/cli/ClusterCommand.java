@@ -45,8 +45,7 @@ public final class ClusterCommand {
         var lab = nodes.askLab()
                 .orElseThrow(() -> new Failure(
                         ExitCode.UNREACHABLE,
-                        "no lab is responding at " + context.cluster().lab.url()
-                                + ", and only the lab can start nodes",
+                        "no lab is responding at " + context.cluster().lab.url() + ", and only the lab can start nodes",
                         "specify the lab with --url; on real machines,"
                                 + " run trijet node drain NODE and restart the service, one node at a time"));
         var mode = lab.mode().orElse("");

@@ -32,8 +32,7 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
 
     /// For a user who may not look at the cluster, and so cannot ask for its nodes.
     private static Optional<ConsoleClient> ofTeam(CommandContext context) throws Failure, InterruptedException {
-        for (var url :
-                context.cluster().nodes().stream().flatMap(List::stream).toList()) {
+        for (var url : context.cluster().nodes().stream().flatMap(List::stream).toList()) {
             var node = new HttpApi(url);
             try {
                 node.get(PATH + "access", QUICK);

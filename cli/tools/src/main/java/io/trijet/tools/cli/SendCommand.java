@@ -39,7 +39,7 @@ public final class SendCommand implements Callable<Integer> {
     private static final int PATIENCE_MILLIS = 10_000;
 
     @Mixin
-    private BrokerContext context = new BrokerContext();
+    private CommandContext context = new CommandContext();
 
     @Mixin
     private TopicArgument topic = new TopicArgument();

@@ -17,6 +17,7 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.Catalog;
+import io.trijet.shard.state.RolesOfUser;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateProposals;
 import java.util.List;
@@ -24,7 +25,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Changes and describes the policies of users and roles (3006 to 3010).
+/// Changes and describes the policies of users and roles (3006 to 3010), and assigns roles to users (4044). The
+/// permissions of a role are managed as if it were a user.
 ///
 /// Owned by the first shard's lane. Repeating a change that was already applied succeeds, as in `UserAdministration`.
 public final class AclAdministration implements Feature {
@@ -44,6 +46,7 @@ public final class AclAdministration implements Feature {
         handlers.on(UserRequest.DeleteAcl.class, this::delete);
         handlers.on(UserRequest.DescribeAcl.class, this::describe);
         handlers.on(UserRequest.ListAcls.class, this::list);
+        handlers.on(UserRequest.GiveRoles.class, this::giveRoles);
     }
 
     private AccessTable table() {
@@ -72,16 +75,12 @@ public final class AclAdministration implements Feature {
     /// A role begins with its first policy.
     private boolean isNoRole(String user, Exchange exchange) {
         var tooEarly = level.rejection(FeatureLevel.ROLES, "user roles");
-        if (tooEarly.isPresent()) {
-            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
-            return true;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return true;
         boolean isFull = table().acl(user).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
         var fault = isFull
                 ? Optional.of("the maximum of " + UserRules.MAX_ROLES + " roles is reached")
                 : UserRules.nameFault(RoleName.of(user));
-        fault.ifPresent(why -> exchange.reject(ResponseCode.INVALID_PARAMETER, why));
-        return fault.isPresent();
+        return exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault);
     }
 
     private void delete(UserRequest.DeleteAcl request, Exchange exchange) {
@@ -96,6 +95,33 @@ public final class AclAdministration implements Feature {
     private void change(Acl after, Exchange exchange) {
         if (after.equals(table().acl(after.user()))) exchange.answer(Response.ok());
         else changes.make(new StateChange.AclPut(after), exchange, Response.ok());
+    }
+
+    private void giveRoles(UserRequest.GiveRoles request, Exchange exchange) {
+        var table = table();
+        var tooEarly = level.rejection(FeatureLevel.ROLES, "user roles");
+        var fault = rolesFault(request.roles(), table);
+        if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+        else if (table.user(request.user()) == null)
+            exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
+        else if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
+        else if (table.roles(request.user()).equals(request.roles())) exchange.answer(Response.ok());
+        else
+            changes.make(
+                    new StateChange.RolesGiven(new RolesOfUser(request.user(), request.roles())),
+                    exchange,
+                    Response.ok());
+    }
+
+    private static Optional<String> rolesFault(List<String> roles, AccessTable table) {
+        if (roles.size() > UserRules.MAX_ROLES_OF_USER)
+            return Optional.of("a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles");
+        var known = table.allRoles();
+        return roles.stream()
+                .filter(role -> !known.contains(role))
+                .findFirst()
+                .map(role -> "role " + role + " does not exist; existing roles: " + known
+                        + ". A role is created with its first policy");
     }
 
     private void describe(UserRequest.DescribeAcl request, Exchange exchange) {

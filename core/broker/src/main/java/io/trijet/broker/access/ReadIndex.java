@@ -56,13 +56,7 @@ public final class ReadIndex implements Feature {
         if (!isNeeded || isAsking || catalog.isCurrent() || !isKnown) return;
         isAsking = true;
         int lapses = catalog.lapses();
-        router.ask(
-                context.number(),
-                RequestCode.READ_INDEX,
-                Fields.NONE,
-                context.config().own().broker(),
-                context.lane(),
-                answer -> heard(answer, lapses));
+        router.askOwnShard(context, RequestCode.READ_INDEX, Fields.NONE, answer -> heard(answer, lapses));
     }
 
     private void heard(Optional<Frame> answer, int lapses) {

@@ -81,15 +81,8 @@ public final class SecretRotations implements Feature {
 
     private void rotate(UserRequest.RotateSecret request, Exchange exchange) {
         var tooEarly = parts.level.rejection(FeatureLevel.TWO_SECRETS, "two secrets for a user");
-        if (tooEarly.isPresent()) {
-            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
-            return;
-        }
-        var fault = fault(request);
-        if (fault.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(request))) return;
         var before = table().user(request.user().name());
         if (before == null) {
             exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
@@ -163,15 +156,12 @@ public final class SecretRotations implements Feature {
         var uses = parts.access.rotated().unreported();
         if (isReporting || uses.isEmpty() || parts.leadership.leader().isEmpty()) return;
         isReporting = true;
-        parts.router.ask(
-                context.number(),
-                RequestRouter.requestFrame(RequestCode.REPORT_SECRET_USES, Fields.NONE, new SecretUses(uses).encode()),
-                context.config().own().broker(),
-                context.lane(),
-                answer -> {
-                    isReporting = false;
-                    if (answer.filter(frame -> frame.code() == ResponseCode.SUCCESS)
-                            .isPresent()) parts.access.rotated().reported(uses);
-                });
+        var request =
+                RequestRouter.requestFrame(RequestCode.REPORT_SECRET_USES, Fields.NONE, new SecretUses(uses).encode());
+        parts.router.askOwnShard(context, request, answer -> {
+            isReporting = false;
+            if (answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent())
+                parts.access.rotated().reported(uses);
+        });
     }
 }

@@ -5,6 +5,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Disk;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.ResponseCode;
@@ -20,9 +21,6 @@ import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMachine;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,7 +76,7 @@ public final class SuperUserRecovery implements Feature {
     private void take() throws IOException {
         boolean isReady = parts.catalog.isKnown() && parts.leadership.leader().isPresent();
         if (!isReady) return;
-        var text = new String(data.read(SuperUserFile.NAME).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+        var text = HeapBytes.text(data.read(SuperUserFile.NAME));
         switch (SuperUserFile.parse(text)) {
             case SuperUserFile.Wanted(var user) -> {
                 write(new SuperUserFile.Taken());
@@ -94,17 +92,12 @@ public final class SuperUserRecovery implements Feature {
     }
 
     private void write(SuperUserFile answer) throws IOException {
-        data.replace(SuperUserFile.NAME, MemorySegment.ofArray(answer.text().getBytes(StandardCharsets.UTF_8)));
+        data.replace(SuperUserFile.NAME, HeapBytes.of(answer.text()));
     }
 
     private void ask(Credentials user) {
         isAsked = true;
-        parts.router.ask(
-                context.number(),
-                request(user),
-                context.config().own().broker(),
-                context.lane(),
-                answer -> answered(user, answer));
+        parts.router.askOwnShard(context, request(user), answer -> answered(user, answer));
     }
 
     private Frame request(Credentials user) {

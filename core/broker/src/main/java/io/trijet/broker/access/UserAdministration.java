@@ -65,15 +65,8 @@ public final class UserAdministration implements Feature {
 
     private void create(UserInfo wanted, Exchange exchange) {
         var tooEarly = level.rejection("users and permissions");
-        if (tooEarly.isPresent()) {
-            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
-            return;
-        }
-        var fault = fault(wanted);
-        if (fault.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(wanted))) return;
         var user = new User(
                 wanted.name(),
                 settings.secrets().seal(wanted.name(), wanted.password().orElseThrow()),
@@ -105,11 +98,7 @@ public final class UserAdministration implements Feature {
             exchange.reject(ResponseCode.NO_PERMISSION, "The user is not exist");
             return;
         }
-        var fault = secretFault(wanted);
-        if (fault.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, secretFault(wanted))) return;
         var user = new User(
                 before.name(),
                 wanted.password()

@@ -4,8 +4,8 @@ package io.trijet.broker.admin;
 import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.CatalogLimits;
 import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.name.Names;
@@ -19,8 +19,6 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.route.ClientAddresses;
-import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -51,8 +49,7 @@ public final class BrokerSettings implements Feature {
         var text = settings().entrySet().stream()
                 .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n")
                 .collect(Collectors.joining());
-        var body = MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8));
-        exchange.answer(new Response(ResponseCode.SUCCESS, null, Fields.of("version", "0"), body));
+        exchange.answer(Response.ok(Fields.of("version", "0"), HeapBytes.of(text)));
     }
 
     private Map<String, Object> settings() {

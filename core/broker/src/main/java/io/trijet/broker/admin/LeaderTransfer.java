@@ -68,13 +68,9 @@ public final class LeaderTransfer implements Feature {
             replication.transfer(to, outcome);
             return;
         }
-        router.ask(
-                context.number(),
-                RequestCode.TRANSFER_LEADER,
-                Fields.builder().add("to", to.name()).build(),
-                config.own().broker(),
-                context.lane(),
-                answer -> outcome.accept(reported(to, answer)));
+        var fields = Fields.of("to", to.name());
+        router.askOwnShard(
+                context, RequestCode.TRANSFER_LEADER, fields, answer -> outcome.accept(reported(to, answer)));
     }
 
     /// The old leader may be gone before it responds; the outcome then depends on which member is the leader now.

@@ -5,6 +5,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageCodec;
@@ -183,7 +184,7 @@ public final class MessageSearch implements Feature {
                     ResponseCode.QUERY_NOT_FOUND,
                     "no message of topic " + request.topic() + " with key or tag " + request.key());
         } else {
-            exchange.answer(found(found, (int) bytes));
+            exchange.answer(found(found));
         }
     }
 
@@ -206,18 +207,12 @@ public final class MessageSearch implements Feature {
         return Arrays.asList(keys.split(" ", -1)).contains(request.key());
     }
 
-    private static Response found(List<MemorySegment> messages, int bytes) {
-        var body = MemorySegment.ofArray(new byte[bytes]);
-        long at = 0;
-        for (var message : messages) {
-            MemorySegment.copy(message, 0, body, at, message.byteSize());
-            at += message.byteSize();
-        }
+    private static Response found(List<MemorySegment> messages) {
         var newest = messages.getFirst();
         var fields = Fields.builder()
                 .add("indexLastUpdateTimestamp", MessageCodec.storeTimestamp(newest, 0))
                 .add("indexLastUpdatePhyoffset", MessageCodec.physicalOffset(newest, 0))
                 .build();
-        return new Response(ResponseCode.SUCCESS, null, fields, body);
+        return Response.ok(fields, HeapBytes.concat(messages));
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.broker.backup;
 
 import io.trijet.environment.Disk;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
 import io.trijet.storage.Log;
@@ -11,7 +12,6 @@ import io.trijet.storage.StorageConfig;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -51,7 +51,7 @@ final class BlockingLog implements AutoCloseable {
     MemorySegment read(long position, int maxBytes) throws IOException {
         return thread.call(() -> {
             try (var view = log.view(position, maxBytes)) {
-                return MemorySegment.ofArray(view.bytes().toArray(ValueLayout.JAVA_BYTE));
+                return HeapBytes.copyOf(view.bytes());
             }
         });
     }

@@ -4,6 +4,7 @@ package io.trijet.broker.backup;
 import io.trijet.broker.backup.BlockingLog.NewRecord;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.environment.Disk;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.index.MessageKeys;
@@ -18,8 +19,6 @@ import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptBackup;
 import io.trijet.storage.kept.KeptRestore;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -70,7 +69,7 @@ public final class Restore implements NodeDirectory.Contents {
 
     @Override
     public void write() throws IOException {
-        var members = config.members().stream().map(NodeConfig.Member::node).toList();
+        var members = config.memberIds();
         for (int number = 0; number < manifest.shards().size(); number++) {
             var shard = manifest.shards().get(number);
             var disk = DataDirectory.shard(root, number);
@@ -170,7 +169,7 @@ public final class Restore implements NodeDirectory.Contents {
         public void record(Entry entry, LogInspection.Payload payload) throws IOException {
             if (entry.position() >= shard.end()) return;
             if (!hasBegun) begin(new LogPoint(entry.term(), entry.position(), 0));
-            var copy = MemorySegment.ofArray(payload.bytes().toArray(ValueLayout.JAVA_BYTE));
+            var copy = HeapBytes.copyOf(payload.bytes());
             waiting.add(new NewRecord(entry.kind(), entry.term(), copy));
             waitingBytes += entry.bytes();
             waitingEnd = entry.position() + entry.bytes();

@@ -3,10 +3,8 @@ package io.trijet.broker.foreign;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
+import io.trijet.protocol.HeapBytes;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -35,7 +33,7 @@ final class ExpectedBrokers {
         this.data = data;
         this.clock = clock;
         if (data.exists(FILE)) {
-            var text = new String(data.read(FILE).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+            var text = HeapBytes.text(data.read(FILE));
             text.lines().filter(line -> !line.isBlank()).forEach(names::add);
         }
         await();
@@ -70,7 +68,7 @@ final class ExpectedBrokers {
     private void write() {
         var text = String.join("\n", names);
         try {
-            data.replace(FILE, MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8)));
+            data.replace(FILE, HeapBytes.of(text));
         } catch (IOException e) {
             LOG.warn("file {} in the data directory is out of date reason=\"{}\"", FILE, e.toString());
         }

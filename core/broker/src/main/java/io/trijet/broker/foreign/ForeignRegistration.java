@@ -9,6 +9,7 @@ import io.trijet.protocol.RegistrationRequest.RegisterBroker;
 import io.trijet.protocol.RegistrationRequest.Replica;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.BrokerMetric;
@@ -17,6 +18,7 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandler;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateMachine;
+import java.lang.foreign.MemorySegment;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -88,8 +90,7 @@ public final class ForeignRegistration implements Feature {
                     "foreign broker registered broker={} topics={}",
                     replica,
                     request.topics().topics().size());
-        exchange.answer(new Response(
-                ResponseCode.SUCCESS, null, master(replica), orderedTopics().body()));
+        exchange.answer(Response.ok(master(replica), orderedTopics()));
     }
 
     private void watch(Connection connection) {
@@ -112,20 +113,16 @@ public final class ForeignRegistration implements Feature {
     }
 
     /// Brokers mark the topics in it as ordered.
-    private Response orderedTopics() {
+    private MemorySegment orderedTopics() {
         var ordered = machine.state().keyValues(Names.ORDERED_TOPICS_NAMESPACE);
-        return ordered.isEmpty() ? Response.ok() : Response.ok(new KvTable(ordered).encode());
+        return ordered.isEmpty() ? Response.NO_BODY : new KvTable(ordered).encode();
     }
 
     private void version(RegistrationRequest.QueryDataVersion request, Exchange exchange) {
         var known = brokers.version(request.replica());
         boolean isChanged = !known.filter(request.version()::equals).isPresent();
         var fields = Fields.of("changed", Boolean.toString(isChanged));
-        exchange.answer(new Response(
-                ResponseCode.SUCCESS,
-                null,
-                fields,
-                known.map(version -> version.encode()).orElse(Response.NO_BODY)));
+        exchange.answer(Response.ok(fields, known.map(DataVersion::encode).orElse(Response.NO_BODY)));
     }
 
     @Override

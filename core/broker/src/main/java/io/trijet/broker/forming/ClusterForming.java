@@ -184,7 +184,7 @@ public final class ClusterForming {
         if (reported.nodes().isAsFormed())
             return reported.members().isEmpty()
                     || List.copyOf(reported.members().keySet()).equals(members);
-        return reported.nodes().present().stream().anyMatch(node -> node.node().equals(self));
+        return reported.nodes().isPresent(self);
     }
 
     private void decide() {

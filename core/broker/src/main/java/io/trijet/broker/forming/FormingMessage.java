@@ -2,10 +2,9 @@
 package io.trijet.broker.forming;
 
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.shard.config.NodeList;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,13 +47,13 @@ record FormingMessage(Kind kind, long requestNumber, int level, SortedMap<NodeId
         members.forEach(
                 (node, directoryId) -> text.append(' ').append(node).append('=').append(directoryId));
         if (!nodes.isAsFormed()) text.append(' ').append(nodes);
-        return MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.UTF_8));
+        return HeapBytes.of(text.toString());
     }
 
     /// Empty for bytes that are no such message.
     static Optional<FormingMessage> decode(MemorySegment message) {
         if (message.byteSize() > LONGEST) return Optional.empty();
-        var words = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).split(" ", -1);
+        var words = HeapBytes.text(message).split(" ", -1);
         if (words.length < 3) return Optional.empty();
         try {
             var members = new TreeMap<NodeId, String>();

@@ -3,11 +3,9 @@ package io.trijet.broker.forming;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.replication.FeatureLevel;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.SequencedMap;
@@ -40,7 +38,7 @@ public final class InitialMembers {
                 .forEach((node, directoryId) ->
                         text.append(node).append(' ').append(directoryId).append('\n'));
         FeatureLevel.begin(root, level);
-        root.replace(FILE, MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.UTF_8)));
+        root.replace(FILE, HeapBytes.of(text.toString()));
     }
 
     /// Rejects a configuration whose members differ from the cluster's initial ones, because a smaller set could
@@ -55,7 +53,7 @@ public final class InitialMembers {
     /// Empty if this directory never belonged to an initial member.
     public static SequencedMap<NodeId, String> read(Disk root) throws IOException {
         if (!root.exists(FILE)) return Collections.emptySortedMap();
-        var text = new String(root.read(FILE).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+        var text = HeapBytes.text(root.read(FILE));
         var directoryIds = new TreeMap<NodeId, String>();
         for (var line : text.split("\n", -1)) {
             if (line.isEmpty()) continue;

@@ -3,12 +3,10 @@ package io.trijet.broker.forming;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /// The node list that this node last received, stored in its data directory for the next start. The cluster's log also
@@ -20,13 +18,13 @@ public final class StoredNodes {
 
     /// Durable on return.
     public static void write(Disk root, NodeList list) throws IOException {
-        root.replace(FILE, MemorySegment.ofArray((list + "\n").getBytes(StandardCharsets.UTF_8)));
+        root.replace(FILE, HeapBytes.of(list + "\n"));
     }
 
     /// `AS_FORMED` if they never changed.
     public static NodeList read(Disk root) throws IOException {
         if (!root.exists(FILE)) return NodeList.AS_FORMED;
-        var text = new String(root.read(FILE).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+        var text = HeapBytes.text(root.read(FILE));
         try {
             return NodeList.parse(text);
         } catch (IllegalArgumentException e) {
@@ -38,12 +36,10 @@ public final class StoredNodes {
     public static void follow(NodeConfig config, Disk root, Set<NodeId> initialMembers) throws IOException {
         var list = read(root);
         if (list.isAsFormed()) {
-            InitialMembers.check(
-                    initialMembers,
-                    config.members().stream().map(NodeConfig.Member::node).toList());
+            InitialMembers.check(initialMembers, config.memberIds());
             return;
         }
-        if (list.present().stream().noneMatch(listed -> listed.node().equals(config.self())))
+        if (!list.isPresent(config.self()))
             throw new IOException(
                     "node " + config.self() + " was removed from the cluster: to add it again, use an empty"
                             + " data directory and run 'trijet node add'");

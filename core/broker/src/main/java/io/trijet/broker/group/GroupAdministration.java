@@ -105,11 +105,7 @@ public final class GroupAdministration implements Feature {
             for (var broker : scope.names()) {
                 var before = attributes(each.get(broker));
                 var after = group.withAttributes(Attributes.changed(before, group.attributes()));
-                var fault = fault(after, before);
-                if (fault.isPresent()) {
-                    exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-                    return;
-                }
+                if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(after, before))) return;
                 each.put(broker, after);
             }
             changed.add(PerBroker.join(brokers.get(), each).orElseThrow());
@@ -192,11 +188,8 @@ public final class GroupAdministration implements Feature {
         var now = catalog();
         var page = pages.page(scope, now, () -> scope.view(now).groups(), request.firstIndex(), request.pageSize());
         var body = new GroupConfigs(page.entries(), new DataVersion(0, 0, now.groupsVersion()));
-        exchange.answer(new Response(
-                ResponseCode.SUCCESS,
-                null,
-                Fields.builder().add("totalGroupNum", page.total()).build(),
-                body.encode()));
+        var fields = Fields.builder().add("totalGroupNum", page.total()).build();
+        exchange.answer(Response.ok(fields, body.encode()));
     }
 
     private void delete(CatalogRequest.DeleteGroup request, Exchange exchange) {

@@ -42,7 +42,7 @@ public record GroupCreator(
                 RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST,
                 Fields.of("trijetIfMissing", "true"),
                 Json.writeBytes(body));
-        router.ask(context.number(), request, context.config().own().broker(), context.lane(), _ -> whenDone.run());
+        router.askOwnShard(context, request, _ -> whenDone.run());
     }
 
     /// Its subscriptions decide on its group's order, and a simple consumer may name them only with its first receive.

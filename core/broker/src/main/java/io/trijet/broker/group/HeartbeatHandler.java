@@ -111,10 +111,7 @@ public final class HeartbeatHandler implements Feature {
                         .map(sender -> ClientVersion.number(sender.release()))
                         .orElse(exchange.request().format().version()));
         var badName = NameRules.clientIdFault(client.id()).or(() -> firstBadName(client));
-        if (badName.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, badName.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, badName)) return;
         register(heartbeat, client, exchange);
     }
 

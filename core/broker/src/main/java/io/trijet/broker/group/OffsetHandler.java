@@ -261,10 +261,7 @@ public final class OffsetHandler implements Feature {
                 var fault = parts.machine.fault(
                         request.group(),
                         targets.stream().map(GroupOffset::queue).toList());
-                if (fault.isPresent()) {
-                    exchange.reject(ResponseCode.SYSTEM_BUSY, fault.get());
-                    return;
-                }
+                if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
                 LOG.info("node={} offsets reset: {}", node, targets);
                 parts.changes.make(
                         new StateChange.OffsetsReset(targets),

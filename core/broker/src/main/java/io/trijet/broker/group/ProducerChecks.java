@@ -6,11 +6,10 @@ import io.trijet.broker.transaction.ProducerCheckRelay;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.message.MalformedMessageException;
 import io.trijet.protocol.message.MessageCodec;
-import io.trijet.protocol.message.MessageDraft;
-import io.trijet.protocol.message.MessagePlacement;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.BrokerMetric;
@@ -22,7 +21,6 @@ import io.trijet.shard.client.SessionConnection;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.transaction.HalfMessages;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +81,7 @@ public final class ProducerChecks implements Feature {
         var nodes = ofSender.isEmpty() ? far.nodesOfProducers(group, _ -> true) : ofSender;
         if (nodes.isEmpty()) context.meter().add(BrokerMetric.TRANSACTION_CHECKS_UNHEARD, 1);
         else
-            network.send(nodes.get(nextTurn(nodes.size())), CHANNEL, bytesOf(half, half.toDraft()), MemorySegment.NULL);
+            network.send(nodes.get(nextTurn(nodes.size())), CHANNEL, half.encodeAs(half.toDraft()), MemorySegment.NULL);
     }
 
     /// The version 5 client that sent it gets the first check and every second one: the other producers of its topic
@@ -112,7 +110,7 @@ public final class ProducerChecks implements Feature {
         if (producers.isEmpty()) producers = registry.producersOf(ProducerCheckRelay.groupOf(half));
         if (producers.isEmpty()) return false;
         var real = HalfMessages.real(half);
-        var bytes = bytesOf(half, real);
+        var bytes = half.encodeAs(real);
         var brokerName = context.config().shards().get(MessageWriter.shardNumber(half.physicalOffset()));
         var producer = producers.get(nextTurn(producers.size()));
         if (producer instanceof SessionConnection session) session.check(brokerName, MessageCodec.decode(bytes, 0));
@@ -125,17 +123,9 @@ public final class ProducerChecks implements Feature {
         return turn % count;
     }
 
-    private static MemorySegment bytesOf(StoredMessage half, MessageDraft draft) {
-        var bytes = MemorySegment.ofArray(new byte[MessageCodec.size(draft, half.storeHost())]);
-        var placement = new MessagePlacement(
-                half.queueOffset(), half.physicalOffset(), half.storeTimestamp(), half.storeHost());
-        MessageCodec.encode(bytes, 0, draft, placement);
-        return bytes;
-    }
-
     private void received(NodeId from, MemorySegment message) {
         try {
-            var half = MessageCodec.decode(MemorySegment.ofArray(message.toArray(ValueLayout.JAVA_BYTE)), 0);
+            var half = MessageCodec.decode(HeapBytes.copyOf(message), 0);
             boolean isAsked = MessageWriter.shardNumber(half.physicalOffset())
                             < context.config().shards().size()
                     && askHere(half);

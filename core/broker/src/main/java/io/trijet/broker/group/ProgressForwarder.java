@@ -12,7 +12,6 @@ import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
@@ -120,11 +119,10 @@ final class ProgressForwarder {
 
     private void ask(int code, OffsetKey key, Fields fields, Consumer<Frame> then) {
         int mine = round;
-        Consumer<Optional<Frame>> heard = answer -> {
+        router.askOwnShard(context, code, fields, answer -> {
             if (mine != round) return;
             answer.ifPresentOrElse(then, () -> again(key));
-        };
-        router.ask(context.number(), code, fields, context.config().own().broker(), context.lane(), heard);
+        });
     }
 
     private void rejected(OffsetKey key, int code) {

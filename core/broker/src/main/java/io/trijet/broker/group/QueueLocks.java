@@ -101,14 +101,10 @@ public final class QueueLocks implements Feature {
 
     private void lock(ConsumerRequest.LockQueues request, Exchange exchange) {
         var asked = request.queues();
-        var fault = fault(asked);
-        if (fault.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(asked))) return;
         if (!leadership.isHere()) {
             // Only the leader knows when an owner last asked.
-            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
+            exchange.answer(leadership.notLeader());
             return;
         }
         parts.replication.confirmLead(
@@ -209,11 +205,7 @@ public final class QueueLocks implements Feature {
     /// A lost unlock costs the next owner a wait for the expiry and no more, so nobody waits for it to be safe.
     private void unlock(ConsumerRequest.UnlockQueues request, Exchange exchange) {
         var asked = request.queues();
-        var fault = fault(asked);
-        if (fault.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(asked))) return;
         var owned = asked.queues().stream()
                 .distinct()
                 .filter(queue -> queue.brokerName().equals(context.name()))
@@ -223,7 +215,7 @@ public final class QueueLocks implements Feature {
         boolean rejected = !owned.isEmpty()
                 && !machine.propose(new StateChange.QueuesUnlocked(asked.group(), owned), AppendListener.NOBODY);
         if (rejected) {
-            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
+            exchange.answer(leadership.notLeader());
             return;
         }
         for (var queue : owned) {

@@ -9,6 +9,7 @@ import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.AdminRequest.ReadQueue;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.shard.ShardContext;
@@ -65,18 +66,11 @@ public final class QueuePageHandler implements Feature {
     }
 
     private static Response written(QueuePage page) {
-        long bytes = page.messages().stream().mapToLong(MemorySegment::byteSize).sum();
-        var body = MemorySegment.ofArray(new byte[Math.toIntExact(bytes)]);
-        long at = 0;
-        for (var message : page.messages()) {
-            MemorySegment.copy(message, 0, body, at, message.byteSize());
-            at += message.byteSize();
-        }
         var fields = Fields.builder()
                 .add(NEXT, page.next())
                 .add(IS_AT_END, page.isAtEnd())
                 .build();
-        return new Response(Response.ok().code(), null, fields, body);
+        return Response.ok(fields, HeapBytes.concat(page.messages()));
     }
 
     /// The page that another node answered.

@@ -6,10 +6,9 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +87,7 @@ public final class ClusterJoining {
     private void received(NodeId from, MemorySegment answer) {
         if (isOver || answer.byteSize() > LONGEST) return;
         unanswered = 0;
-        say(new String(answer.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8));
+        say(HeapBytes.text(answer));
     }
 
     private void say(String why) {

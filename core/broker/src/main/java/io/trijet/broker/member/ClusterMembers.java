@@ -12,7 +12,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendOutcome;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateChange.NodesListed;
@@ -64,14 +63,9 @@ public final class ClusterMembers implements Feature {
     }
 
     private void passOn(NodeList next, Consumer<Optional<String>> rejection) {
+        var fields = Fields.of("list", next.toString());
         parts.router()
-                .ask(
-                        context.number(),
-                        RequestCode.CHANGE_NODES,
-                        Fields.builder().add("list", next.toString()).build(),
-                        context.config().own().broker(),
-                        context.lane(),
-                        answer -> rejection.accept(reported(answer)));
+                .askOwnShard(context, RequestCode.CHANGE_NODES, fields, answer -> rejection.accept(reported(answer)));
     }
 
     private static Optional<String> reported(Optional<Frame> answer) {
@@ -137,9 +131,8 @@ public final class ClusterMembers implements Feature {
                     "the nodes are fixed in mode " + config.mode() + ": they can be changed only in mode raft");
         var tooEarly = parts.level().rejection(FeatureLevel.VOTERS, "membership changes");
         if (tooEarly.isPresent()) return tooEarly;
-        var configured = config.members().stream().map(NodeConfig.Member::node).toList();
         var before = parts.machine().state().nodes(config.clusterId());
-        return NodeListRule.objection(before, configured, next)
+        return NodeListRule.objection(before, config.memberIds(), next)
                 .or(() -> NodeListRule.newShards(before, next, config.shards()))
                 .or(() -> NodeListRule.replicationFactor(next, config.added().count(next)))
                 .or(() -> NodeListRule.stillVoting(

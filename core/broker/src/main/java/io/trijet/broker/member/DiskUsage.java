@@ -56,14 +56,10 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int maxPercent) {
     Optional<String> objection(NodeList before, NodeList next) {
         return next.present().stream()
                 .map(NodeList.Listed::node)
-                .filter(node -> isNew(node, before)
+                .filter(node -> !before.isPresent(node)
                         || shards().anyMatch(shard -> next.keeps(shard, node) && !before.keeps(shard, node)))
                 .flatMap(node -> lackOfRoom(next, node).stream())
                 .findFirst();
-    }
-
-    private static boolean isNew(NodeId node, NodeList before) {
-        return before.present().stream().noneMatch(listed -> listed.node().equals(node));
     }
 
     /// What the node is to give up does not count: it is deleted only when others have it.

@@ -2,9 +2,8 @@
 package io.trijet.broker.member;
 
 import io.trijet.environment.Address;
+import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -23,13 +22,13 @@ record JoinMessage(DiskReport disk, Optional<Address> address) {
     MemorySegment encode() {
         var text = disk.totalBytes() + " " + disk.usedBytes()
                 + address.map(own -> " " + own).orElse("");
-        return MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8));
+        return HeapBytes.of(text);
     }
 
     /// Empty if the bytes are no such message.
     static Optional<JoinMessage> decode(MemorySegment bytes) {
         if (bytes.byteSize() > LONGEST) return Optional.empty();
-        var parts = TEXT.matcher(new String(bytes.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8));
+        var parts = TEXT.matcher(HeapBytes.text(bytes));
         if (!parts.matches()) return Optional.empty();
         try {
             var disk = new DiskReport(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), List.of());

@@ -6,12 +6,11 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
-import io.trijet.shard.config.NodeList.Listed;
 import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -90,8 +89,7 @@ public final class JoinRequests {
         asking.values().removeIf(request -> now - request.atNanos() > REMEMBERED_NANOS);
         if (asking.size() < MAX_ASKING || asking.containsKey(node)) asking.put(node, new Request(address, now));
         if (!isChanging) decide();
-        var answer = answer(node).getBytes(StandardCharsets.UTF_8);
-        network.send(node, Network.JOINING, MemorySegment.ofArray(answer), MemorySegment.NULL);
+        network.send(node, Network.JOINING, HeapBytes.of(answer(node)), MemorySegment.NULL);
     }
 
     private void decide() {
@@ -118,7 +116,7 @@ public final class JoinRequests {
 
     /// Empty for a node that is listed.
     private String answer(NodeId node) {
-        if (cluster.nodes().present().stream().map(Listed::node).anyMatch(node::equals)) return "";
+        if (cluster.nodes().isPresent(node)) return "";
         var own = rejections.getOrDefault(node, rejected);
         return own.isEmpty() ? "the request is being submitted to the other nodes" : own;
     }

@@ -4,7 +4,6 @@ package io.trijet.broker.node;
 import io.trijet.broker.access.AclAdministration;
 import io.trijet.broker.access.FirstUser;
 import io.trijet.broker.access.ReadIndex;
-import io.trijet.broker.access.RoleAdministration;
 import io.trijet.broker.access.SecretRotations;
 import io.trijet.broker.access.SuperUserRecovery;
 import io.trijet.broker.access.UserAdministration;
@@ -30,6 +29,7 @@ import io.trijet.broker.topic.TopicAdministration;
 import io.trijet.broker.upgrade.ClusterUpgrade;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Creates the cluster-wide features, which belong to the first shard: topics, routes, users, upgrades.
 final class ClusterFeatures {
@@ -39,86 +39,49 @@ final class ClusterFeatures {
         var context = services.context();
         var config = context.config();
         var state = services.state();
-        var cluster = services.node().cluster();
+        var machine = state.machine();
+        var leadership = services.leadership();
+        var node = services.node();
+        var routes = node.routes();
+        var router = node.requests().router();
+        var cluster = node.cluster();
+        var level = cluster.level();
+        var nodes = cluster.nodes();
         var access = config.settings().access();
         var members = clusterMembers(services);
-        var routes = services.node().routes();
+        BooleanSupplier leadsSettledNodes =
+                () -> leadership.isHere() && nodes.isFulfilled(config.nodes().list());
         return List.of(
                 clusterUpgrade(services),
                 members,
                 new RecoveredNodeList(context, log(services)),
-                new ReplicaRepair(
-                        context,
-                        members,
-                        services.node().detector(),
-                        services.leadership()::isHere,
-                        cluster.nodes()::givenUp),
-                new NodeRemovals(context, members, cluster.nodes()::isFulfilled, services.leadership()::isHere),
-                new ZoneListing(
-                        context,
-                        members,
-                        services.node().site(),
-                        () -> services.leadership().isHere()
-                                && cluster.nodes().isFulfilled(config.nodes().list())),
+                new ReplicaRepair(context, members, node.detector(), leadership::isHere, nodes::givenUp),
+                new NodeRemovals(context, members, nodes::isFulfilled, leadership::isHere),
+                new ZoneListing(context, members, node.site(), leadsSettledNodes),
                 new DiskExchange(context, services.storage().housekeeping(), cluster.disks()),
-                new DiskBalance(
-                        context, members, cluster.disks(), cluster.nodes()::isFulfilled, services.leadership()::isHere),
-                new ShardGrowth(
-                        context,
-                        members,
-                        services.node().routes().foreign()::names,
-                        () -> services.leadership().isHere()
-                                && cluster.nodes().isFulfilled(config.nodes().list())),
-                new NewShards(
-                        context,
-                        members,
-                        services.node().detector(),
-                        services.node().routes().leaders(),
-                        state.machine(),
-                        services.leadership()::isHere),
-                new ReadIndex(
-                        context,
-                        cluster.catalog(),
-                        cluster.level(),
-                        services.node().requests().router()),
+                new DiskBalance(context, members, cluster.disks(), nodes::isFulfilled, leadership::isHere),
+                new ShardGrowth(context, members, routes.foreign()::names, leadsSettledNodes),
+                new NewShards(context, members, node.detector(), routes.leaders(), machine, leadership::isHere),
+                new ReadIndex(context, cluster.catalog(), level, router),
                 deletions,
-                new TopicAdministration(
-                        config, state.machine(), state.topics(), state.changes(), deletions, cluster.level()),
+                new TopicAdministration(config, machine, state.topics(), state.changes(), deletions, level),
                 nameServer(services),
-                new ForeignRegistration(
-                        context, state.machine(), services.node().routes().foreign()),
-                new UserAdministration(access, cluster.access(), cluster.level(), state.catalog(), state.changes()),
+                new ForeignRegistration(context, machine, routes.foreign()),
+                new UserAdministration(access, cluster.access(), level, state.catalog(), state.changes()),
                 new SecretRotations(
                         context,
                         new SecretRotations.Parts(
-                                services.leadership(),
-                                state.machine(),
-                                state.changes(),
-                                cluster.access(),
-                                cluster.level(),
-                                services.node().requests().router())),
-                new AclAdministration(cluster.level(), state.catalog(), state.changes()),
-                new RoleAdministration(cluster.level(), state.catalog(), state.changes()),
-                new SettingsAdministration(config, state.machine(), state.changes(), cluster.level()),
-                new RetentionExchange(context, log(services), services.node().detector(), cluster.retention()),
-                new FirstUser(
-                        access,
-                        cluster.level(),
-                        state.machine(),
-                        services.writing().appender(),
-                        cluster.catalog()),
+                                leadership, machine, state.changes(), cluster.access(), level, router)),
+                new AclAdministration(level, state.catalog(), state.changes()),
+                new SettingsAdministration(config, machine, state.changes(), level),
+                new RetentionExchange(context, log(services), node.detector(), cluster.retention()),
+                new FirstUser(access, level, machine, services.writing().appender(), cluster.catalog()),
                 new SuperUserRecovery(
                         context,
-                        new SuperUserRecovery.Parts(
-                                services.leadership(),
-                                state.machine(),
-                                cluster.catalog(),
-                                cluster.access(),
-                                services.node().requests().router())),
-                new AddressExchange(context, routes.addresses(), routes.grpc(), cluster.level()),
-                new StoredGrpcAddresses(
-                        context, state.machine(), services.node().requests().router(), cluster.level(), routes.grpc()),
-                new NodeListExchange(context, cluster.nodes()));
+                        new SuperUserRecovery.Parts(leadership, machine, cluster.catalog(), cluster.access(), router)),
+                new AddressExchange(context, routes.addresses(), routes.grpc(), level),
+                new StoredGrpcAddresses(context, machine, router, level, routes.grpc()),
+                new NodeListExchange(context, nodes));
     }
 
     static ClusterUpgrade clusterUpgrade(ShardServices services) {

@@ -83,6 +83,8 @@ final class ConsumerFeatures {
         var config = context.config();
         var node = services.node();
         var state = services.state();
+        var router = node.requests().router();
+        var level = node.cluster().level();
         var memberships = node.clients().memberships();
         var registry = new ClientRegistry(() -> ClientRegistry.Limits.of(config.limits()));
         var far = new RemoteClients();
@@ -95,35 +97,22 @@ final class ConsumerFeatures {
                         context,
                         new HeartbeatHandler.Clients(registry, known, memberships),
                         others,
-                        new GroupCreator(
-                                context,
-                                groups,
-                                services.leadership(),
-                                node.requests().router(),
-                                node.cluster().level()),
+                        new GroupCreator(context, groups, services.leadership(), router, level),
                         pushes),
                 new RelayedRequests(context, registry, pushes),
                 new ConsumerRelay(
                         context,
-                        node.requests().router(),
+                        router,
                         pushes,
                         new SessionQueries(context, registry, groups),
-                        new ConsumerRelay.OtherNodes(
-                                far, node.requests().forwarder(), node.cluster().level())),
+                        new ConsumerRelay.OtherNodes(far, node.requests().forwarder(), level)),
                 new ProducerChecks(context, node.clients().producers(), registry, far, pushes),
                 new Assignments(
                         new ClusterTopics(config, state.catalog()),
                         known,
                         peers,
-                        new RequestModes(
-                                state.machine(), state.changes(), node.cluster().level())),
-                new GroupAdministration(
-                        config,
-                        state.machine(),
-                        state.changes(),
-                        groups,
-                        deletions,
-                        services.node().cluster().level()),
+                        new RequestModes(state.machine(), state.changes(), level)),
+                new GroupAdministration(config, state.machine(), state.changes(), groups, deletions, level),
                 new ClientQueries(context.clock(), registry, known, peers));
     }
 

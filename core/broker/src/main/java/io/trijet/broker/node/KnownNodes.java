@@ -36,7 +36,6 @@ public final class KnownNodes {
     private final Map<Integer, VotersView> voters = new ConcurrentHashMap<>();
     private final Set<Integer> recovering = ConcurrentHashMap.newKeySet();
     private volatile Set<NodeId> formedWith = Set.of();
-    private volatile Set<NodeId> wanted = Set.of();
     /// The one that removed this node, if any did.
     private volatile Optional<NodeList> leftBy = Optional.empty();
     /// The last one that was written.
@@ -49,12 +48,7 @@ public final class KnownNodes {
         this.environment = environment;
     }
 
-    /// Those that are to vote in every shard that they keep; none if they never changed.
-    public Set<NodeId> wanted() {
-        return wanted;
-    }
-
-    /// The same for the shard with this number.
+    /// The nodes that are to vote in the shard with this number; none if they never changed.
     WantedVoters of(int shard) {
         return new WantedVoters() {
             @Override
@@ -107,7 +101,6 @@ public final class KnownNodes {
         formedWith = Set.copyOf(initialMembers);
         var list = config.nodes().list();
         stored = list;
-        wanted = list.with(Role.VOTER);
         connect(NodeList.AS_FORMED, list);
     }
 
@@ -135,7 +128,7 @@ public final class KnownNodes {
     void report(NodeList list) {
         var before = config.nodes().list();
         if (list.number() <= before.number() || !trouble.isEmpty()) return;
-        if (list.present().stream().noneMatch(listed -> listed.node().equals(config.self()))) {
+        if (!list.isPresent(config.self())) {
             reject("this node was removed from the cluster: stop it");
             leave(list);
             return;
@@ -147,7 +140,6 @@ public final class KnownNodes {
             return;
         }
         config.nodes().become(list);
-        wanted = list.with(Role.VOTER);
         LOG.info("nodes=\"{}\" node={}", list, config.self());
         // Who is connected finds that all else knows it already.
         listeners.forEach(Runnable::run);

@@ -4,12 +4,11 @@ package io.trijet.broker.node;
 import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.NodeList;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 
 /// Sends the node list to the members once it has changed: to each member when it connects, and to one member per
 /// second in turn, because that message may be lost.
@@ -46,8 +45,7 @@ final class NodeListExchange implements Feature {
     }
 
     static void send(Network network, NodeId member, NodeList list) {
-        var text = list.toString().getBytes(StandardCharsets.UTF_8);
-        network.send(member, CHANNEL, MemorySegment.ofArray(text), MemorySegment.NULL);
+        network.send(member, CHANNEL, HeapBytes.of(list.toString()), MemorySegment.NULL);
     }
 
     private final class Incoming implements Network.Receiver {
@@ -55,8 +53,7 @@ final class NodeListExchange implements Feature {
         public void received(NodeId from, MemorySegment message) {
             try {
                 if (message.byteSize() > 2L * NodeList.MAX_CHARS) throw new IllegalArgumentException("too long");
-                var text = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
-                nodes.report(NodeList.parse(text));
+                nodes.report(NodeList.parse(HeapBytes.text(message)));
             } catch (IllegalArgumentException _) {
                 context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
             }

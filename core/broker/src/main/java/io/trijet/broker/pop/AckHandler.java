@@ -17,6 +17,7 @@ import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.shard.state.StateProposals;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -85,8 +86,7 @@ public final class AckHandler implements Feature {
             return;
         }
         if (!parts.leadership().isHere()) {
-            exchange.reject(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
+            exchange.answer(parts.leadership().notLeader());
             return;
         }
         var messages = new ArrayList<GroupOffset>();
@@ -109,9 +109,7 @@ public final class AckHandler implements Feature {
     /// acknowledgement comes again if its answer was lost.
     private @Nullable Response fault(GroupOffset message, Optional<Long> poppedMillis) {
         var machine = parts.machine();
-        if (!parts.leadership().isHere())
-            return Response.reject(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
+        if (!parts.leadership().isHere()) return parts.leadership().notLeader();
         if (poppedMillis.isEmpty())
             return Response.reject(ResponseCode.INVALID_PARAMETER, "extraInfo is not a valid receipt handle");
         var delivery =
@@ -130,8 +128,7 @@ public final class AckHandler implements Feature {
 
     private void gather(List<GroupOffset> messages, Waiting request) {
         if (!parts.pending().hasRoom(0)) {
-            request.exchange.reject(
-                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
+            request.exchange.answer(StateProposals.OVERLOADED);
             return;
         }
         if (waiting.isEmpty()) context.lane().defer(this::write);
@@ -193,8 +190,6 @@ public final class AckHandler implements Feature {
                         outcome -> exchange.endStored(
                                 outcome, LOST, () -> exchange.answer(new Result.Invisible(popped, invisible))));
         if (isProposed) pops.visibleAt(new PendingPop.Key(change.group(), change.topic()), due);
-        else
-            exchange.reject(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
+        else exchange.answer(parts.leadership().notLeader());
     }
 }

@@ -4,6 +4,7 @@ package io.trijet.broker.pop;
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pop.PopSearch.Outcome;
+import io.trijet.broker.pull.PullAdmission;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -22,6 +23,7 @@ import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.state.StateProposals;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.List;
@@ -39,9 +41,6 @@ public final class PopHandler implements Feature {
     private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
     /// Start offsets in one record: with the longest names they fit a small one.
     private static final int MAX_STARTS = 1024;
-
-    private static final Response OVERLOADED = Response.reject(
-            ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
 
     private final PopParts parts;
     private final ShardContext context;
@@ -121,18 +120,15 @@ public final class PopHandler implements Feature {
 
     private void pop(Request.Pop request, Exchange exchange, boolean onlyReports) {
         var tooEarly = parts.level().rejection(FeatureLevel.POP, "POP consumers");
-        if (tooEarly.isPresent()) {
-            exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
         switch (PopRules.judge(request, group, topic)) {
-            case PopRules.Admission.Rejected(int code, var why) -> {
+            case PullAdmission.Rejected(int code, var why) -> {
                 context.meter().add(BrokerMetric.PULLS_REFUSED, 1);
                 exchange.reject(code, why);
             }
-            case PopRules.Admission.Admitted(var filter) ->
+            case PullAdmission.Admitted(var _, var filter) ->
                 serve(new PendingPop(
                         group != null && group.orderly() ? request.inOrder() : request,
                         filter,
@@ -246,10 +242,7 @@ public final class PopHandler implements Feature {
     private void start(PendingPop pop, List<GroupOffset> starts) {
         var fault = machine.fault(
                 pop.request().group(), starts.stream().map(GroupOffset::queue).toList());
-        if (fault.isPresent()) {
-            pop.exchange().reject(ResponseCode.SYSTEM_BUSY, fault.get());
-            return;
-        }
+        if (pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
         int from = 0;
         // If these are rejected, so is the last record.
         for (; starts.size() - from > MAX_STARTS; from += MAX_STARTS)
@@ -260,10 +253,8 @@ public final class PopHandler implements Feature {
     }
 
     private @Nullable Response rejection(PendingPop pop) {
-        if (!parts.leadership().isHere())
-            return Response.reject(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
-        if (!parts.pending().hasRoom(0)) return OVERLOADED;
+        if (!parts.leadership().isHere()) return parts.leadership().notLeader();
+        if (!parts.pending().hasRoom(0)) return StateProposals.OVERLOADED;
         var request = pop.request();
         var group = request.group();
         var topic = parts.topics().find(request.topic());
@@ -289,7 +280,7 @@ public final class PopHandler implements Feature {
     }
 
     private void rejectAsFollower(Exchange exchange) {
-        exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().rejection());
+        exchange.answer(parts.leadership().notLeader());
     }
 
     private void pause(PopSearch search) {
@@ -334,7 +325,7 @@ public final class PopHandler implements Feature {
         } else if (!parts.appender().isOpen()) {
             rejectAsFollower(pop.exchange());
         } else if (!parts.pending().hasRoom(0)) {
-            pop.exchange().answer(OVERLOADED);
+            pop.exchange().answer(StateProposals.OVERLOADED);
         } else {
             machine.flushOffsets();
             parts.appender().whenSafe(whenStored(pop.exchange(), answer));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.broker.filter.SqlFilter;
-import io.trijet.protocol.Permission;
+import io.trijet.broker.pull.PullAdmission;
+import io.trijet.broker.pull.PullAdmission.Rejected;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
@@ -10,7 +10,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.QueueDeliveries;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which pops are served, and what an ordered one may take (RocketMQ: `PopMessageProcessor`). Pure.
@@ -22,12 +22,6 @@ final class PopRules {
     /// Leaders whose times differ by more than this do not follow the same clock: one had not yet received the
     /// others' clock readings.
     private static final long APART_MILLIS = Duration.ofMinutes(1).toMillis();
-
-    sealed interface Admission {
-        record Admitted(Optional<SqlFilter> filter) implements Admission {}
-
-        record Rejected(int code, String why) implements Admission {}
-    }
 
     /// Answer to an ordered consumer's pop of one queue.
     enum Turn {
@@ -41,33 +35,21 @@ final class PopRules {
 
     private PopRules() {}
 
-    static Admission judge(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
+    static PullAdmission judge(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
         var rejected = rejection(pop, group, topic);
-        return rejected == null ? filter(pop) : rejected;
+        if (rejected != null) return rejected;
+        return PullAdmission.filtered(pop.wanted(), ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
     /// What is wrong with a pop, also after it has waited; null if nothing is.
-    static Admission.@Nullable Rejected rejection(
-            Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
-        if (group == null)
-            return new Admission.Rejected(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pop.group());
-        if (!group.consumeEnabled())
-            return new Admission.Rejected(
-                    ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pop.group());
-        if (topic == null)
-            return new Admission.Rejected(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pop.topic());
-        if (!Permission.isReadable(topic.permission()))
-            return new Admission.Rejected(ResponseCode.NO_PERMISSION, "topic " + pop.topic() + " is not readable");
-        if (pop.queueId() >= topic.readQueues())
-            return new Admission.Rejected(
-                    ResponseCode.INVALID_PARAMETER,
-                    "queue " + pop.queueId() + " of topic " + pop.topic() + " does not exist: it has "
-                            + topic.readQueues());
+    static @Nullable Rejected rejection(Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
+        var queueId = pop.queueId() < 0 ? OptionalInt.empty() : OptionalInt.of(pop.queueId());
+        var rejected = PullAdmission.rejection(pop.group(), group, pop.topic(), topic, queueId);
+        if (rejected != null) return rejected;
         if (pop.invisibleMillis() < 1 || pop.invisibleMillis() > MAX_INVISIBLE_MILLIS)
-            return new Admission.Rejected(ResponseCode.INVALID_PARAMETER, invisibleTimeFault(pop.invisibleMillis()));
+            return new Rejected(ResponseCode.INVALID_PARAMETER, invisibleTimeFault(pop.invisibleMillis()));
         if (pop.attemptId().length() > MAX_ATTEMPT_ID_CHARACTERS)
-            return new Admission.Rejected(
+            return new Rejected(
                     ResponseCode.INVALID_PARAMETER,
                     "the attempt id has " + pop.attemptId().length() + " characters; the maximum is "
                             + MAX_ATTEMPT_ID_CHARACTERS);
@@ -76,14 +58,6 @@ final class PopRules {
 
     static String invisibleTimeFault(long millis) {
         return "the invisible time must be 1 to " + MAX_INVISIBLE_MILLIS + " ms, was " + millis;
-    }
-
-    private static Admission filter(Request.Pop pop) {
-        if (pop.wanted().isTagExpression()) return new Admission.Admitted(Optional.empty());
-        return switch (SqlFilter.of(pop.wanted())) {
-            case SqlFilter.Parsed.Good(var filter) -> new Admission.Admitted(Optional.of(filter));
-            case SqlFilter.Parsed.Bad(var why) -> new Admission.Rejected(ResponseCode.SUBSCRIPTION_PARSE_FAILED, why);
-        };
     }
 
     /// What is to be visible later than this was dated by a clock that was ahead, perhaps by months: nobody may wait

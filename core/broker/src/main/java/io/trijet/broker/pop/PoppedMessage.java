@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.message.MessageCodec;
-import io.trijet.protocol.message.MessageDraft;
-import io.trijet.protocol.message.MessagePlacement;
 import io.trijet.shard.state.RetryQueues;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 
 /// A message that a pop delivers for the `attempt`-th time: a copy of its stored bytes, which carries the number of
 /// earlier attempts to the consumer.
 record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegment bytes) {
     static PoppedMessage copyOf(QueueKey queue, long queueOffset, int attempt, MemorySegment stored) {
-        var copy = RetryQueues.isAlias(queue)
-                ? underAlias(queue, stored)
-                : MemorySegment.ofArray(stored.toArray(ValueLayout.JAVA_BYTE));
+        var copy = RetryQueues.isAlias(queue) ? underAlias(queue, stored) : HeapBytes.copyOf(stored);
         MessageCodec.addReconsumeTimes(copy, 0, attempt - 1);
         return new PoppedMessage(queue, queueOffset, attempt, copy);
     }
@@ -23,21 +19,6 @@ record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegmen
     /// Clients build a receipt handle from the topic and queue id in the message.
     private static MemorySegment underAlias(QueueKey alias, MemorySegment stored) {
         var message = MessageCodec.decode(stored, 0);
-        var draft = new MessageDraft(
-                alias.topic(),
-                alias.queueId(),
-                message.flag(),
-                message.sysFlag(),
-                message.bornTimestamp(),
-                message.bornHost(),
-                message.reconsumeTimes(),
-                message.preparedTransactionOffset(),
-                message.properties(),
-                message.body());
-        var placement = new MessagePlacement(
-                message.queueOffset(), message.physicalOffset(), message.storeTimestamp(), message.storeHost());
-        var copy = MemorySegment.ofArray(new byte[MessageCodec.size(draft, message.storeHost())]);
-        MessageCodec.encode(copy, 0, draft, placement);
-        return copy;
+        return message.encodeAs(message.toDraft().movedTo(alias.topic(), alias.queueId(), message.properties()));
     }
 }

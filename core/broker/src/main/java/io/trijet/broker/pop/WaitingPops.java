@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.broker.pull.DueAlarm;
 import io.trijet.broker.pull.WaitingPulls;
 import io.trijet.broker.pull.WaitingPulls.Waiting;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,11 +79,7 @@ final class WaitingPops {
         this.context = context;
         this.parts = parts;
         this.server = server;
-        var limits = context.config().limits();
-        var bounds = new WaitingPulls.Limits(
-                limits.count(Limit.MAX_WAITING_PULLS),
-                limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION),
-                limits.get(Limit.MAX_WAITING_PULL_BYTES));
+        var bounds = WaitingPulls.Limits.of(context.config().limits());
         waiting = new WaitingPulls<>(bounds);
         searching = new WaitingPulls<>(bounds);
         deadlines = new DueAlarm(context, this::expire);

@@ -12,11 +12,12 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicConfig;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a pull may be served, and by which subscription it is filtered, before its offset is
-/// checked (RocketMQ: `PullMessageProcessor.processRequest`).
-sealed interface PullAdmission {
+/// checked (RocketMQ: `PullMessageProcessor.processRequest`). `PopRules` applies the same checks to pops.
+public sealed interface PullAdmission {
     /// `filter`: of a subscription by SQL.
     record Admitted(Subscription subscription, Optional<SqlFilter> filter) implements PullAdmission {}
 
@@ -31,26 +32,32 @@ sealed interface PullAdmission {
             @Nullable Subscription subscription) {}
 
     static PullAdmission judge(Request.Pull pull, Known known) {
-        if (known.group == null) {
+        var rejected = rejection(pull.group(), known.group, pull.topic(), known.topic, OptionalInt.of(pull.queueId()));
+        if (rejected != null) return rejected;
+        return PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION) ? ofRequest(pull) : ofGroup(pull, known);
+    }
+
+    /// Why the group cannot read the queue, or any queue of the topic if `queueId` is empty; null if it can.
+    static @Nullable Rejected rejection(
+            String groupName,
+            @Nullable GroupConfig group,
+            String topicName,
+            @Nullable TopicConfig topic,
+            OptionalInt queueId) {
+        if (group == null)
             return new Rejected(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pull.group());
-        }
-        if (!known.group.consumeEnabled()) {
-            return new Rejected(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pull.group());
-        }
-        if (known.topic == null) {
-            return new Rejected(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pull.topic());
-        }
-        if (!Permission.isReadable(known.topic.permission())) {
-            return new Rejected(ResponseCode.NO_PERMISSION, "topic " + pull.topic() + " is not readable");
-        }
-        if (pull.queueId() < 0 || pull.queueId() >= known.topic.readQueues()) {
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + groupName);
+        if (!group.consumeEnabled())
+            return new Rejected(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + groupName);
+        if (topic == null) return new Rejected(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + topicName);
+        if (!Permission.isReadable(topic.permission()))
+            return new Rejected(ResponseCode.NO_PERMISSION, "topic " + topicName + " is not readable");
+        if (queueId.isPresent() && (queueId.getAsInt() < 0 || queueId.getAsInt() >= topic.readQueues()))
             return new Rejected(
                     ResponseCode.INVALID_PARAMETER,
-                    "queue " + pull.queueId() + " of topic " + pull.topic() + " does not exist: it has "
-                            + known.topic.readQueues());
-        }
-        return PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION) ? ofRequest(pull) : ofGroup(pull, known);
+                    "queue " + queueId.getAsInt() + " of topic " + topicName + " does not exist: it has "
+                            + topic.readQueues());
+        return null;
     }
 
     private static PullAdmission ofRequest(Request.Pull pull) {
@@ -59,7 +66,8 @@ sealed interface PullAdmission {
         return filtered(wanted, ResponseCode.SUBSCRIPTION_PARSE_FAILED);
     }
 
-    private static PullAdmission filtered(Subscription subscription, int rejection) {
+    /// `rejection` is the response code for a filter that cannot be parsed.
+    static PullAdmission filtered(Subscription subscription, int rejection) {
         if (subscription.isTagExpression()) return new Admitted(subscription, Optional.empty());
         return switch (SqlFilter.of(subscription)) {
             case SqlFilter.Parsed.Good(var filter) -> new Admitted(subscription, Optional.of(filter));

@@ -39,7 +39,6 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// Handles pull requests: returns stored messages, or holds the request until there are some (long polling).
 ///
@@ -105,8 +104,7 @@ public final class PullHandler implements Feature {
     private boolean isLookDue;
     private boolean isDraining;
     private final Set<Connection> watched = new HashSet<>();
-    private Lane.@Nullable Timer alarm;
-    private long alarmNanos;
+    private final DueAlarm alarm;
 
     public PullHandler(ShardContext context, Messages messages, Consumers consumers, SummedGauges gauges) {
         this.gauges = gauges;
@@ -130,10 +128,8 @@ public final class PullHandler implements Feature {
         queues = new PullableQueues(messages.queues, messages.writer, replication, this::wake);
         answers = new PullAnswers(
                 context, messages.log, messages.traffic, new ReplicaAdvice(context, replication), queues, stale);
-        waiting = new WaitingPulls<>(new WaitingPulls.Limits(
-                limits.count(Limit.MAX_WAITING_PULLS),
-                limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION),
-                limits.get(Limit.MAX_WAITING_PULL_BYTES)));
+        waiting = new WaitingPulls<>(WaitingPulls.Limits.of(limits));
+        alarm = new DueAlarm(context, this::expire);
         messages.arrivals.listen(queues);
         messages.arrivals.onFetched(this::wake);
     }
@@ -360,7 +356,6 @@ public final class PullHandler implements Feature {
 
     /// What is due and not answered yet is answered with the next alarm, which is due at once.
     private void expire() {
-        alarm = null;
         for (var waiter : waiting.takeDue(clock.nanos(), MAX_AT_ONCE))
             waiter.pull().exchange.guard(() -> answers.nothing(waiter.pull()));
         setAlarm();
@@ -368,12 +363,7 @@ public final class PullHandler implements Feature {
 
     private void setAlarm() {
         gauges.set(BrokerMetric.PULLS_WAITING, shardNumber, waiting.count());
-        var next = waiting.nextDeadlineNanos();
-        if (next.isEmpty()) return;
-        if (alarm != null && alarmNanos <= next.getAsLong()) return;
-        if (alarm != null) alarm.cancel();
-        alarmNanos = next.getAsLong();
-        alarm = lane.at(alarmNanos, this::expire);
+        waiting.nextDeadlineNanos().ifPresent(alarm::atNanos);
     }
 
     private static int bytesOf(PendingPull pulling) {

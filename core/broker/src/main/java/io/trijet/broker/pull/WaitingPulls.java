@@ -2,6 +2,8 @@
 package io.trijet.broker.pull;
 
 import io.trijet.environment.Connection;
+import io.trijet.shard.config.BrokerLimits;
+import io.trijet.shard.config.Limit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +27,13 @@ public final class WaitingPulls<K, P> {
                 throw new IllegalArgumentException(
                         "limits must be positive: " + count + ", " + perConnection + ", " + bytes);
             }
+        }
+
+        public static Limits of(BrokerLimits limits) {
+            return new Limits(
+                    limits.count(Limit.MAX_WAITING_PULLS),
+                    limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION),
+                    limits.get(Limit.MAX_WAITING_PULL_BYTES));
         }
     }
 

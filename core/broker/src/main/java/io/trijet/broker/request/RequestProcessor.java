@@ -8,6 +8,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Command.By;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.name.Names;
@@ -26,8 +27,6 @@ import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.request.ResponseWriter;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -125,7 +124,7 @@ public final class RequestProcessor {
             respond(answer, client);
             return;
         }
-        var own = answer.withBody(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)));
+        var own = answer.withBody(HeapBytes.copyOf(answer.body()));
         long bytes = own.fields().bytes() + own.body().byteSize();
         if (!handOver(bytes, () -> respond(own, client))) meter.add(BrokerMetric.REQUESTS_BUSY, 1);
     }

@@ -77,7 +77,7 @@ public final class SendBackHandler implements Feature {
             return;
         }
         if (!sources.leadership.isHere()) {
-            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, sources.leadership.rejection());
+            exchange.answer(sources.leadership.notLeader());
             return;
         }
         if (group.retryQueues() == 0) {

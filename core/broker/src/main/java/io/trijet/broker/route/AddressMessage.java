@@ -2,9 +2,8 @@
 package io.trijet.broker.route;
 
 import io.trijet.environment.Address;
+import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +25,13 @@ record AddressMessage(boolean isRequest, List<Address> addresses, Optional<Addre
         var text = new StringBuilder(isRequest ? "1" : "0");
         for (var address : addresses) text.append(' ').append(address);
         grpc.ifPresent(address -> text.append(' ').append(GRPC).append(address));
-        return MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.UTF_8));
+        return HeapBytes.of(text.toString());
     }
 
     /// Empty for bytes that say nothing of the kind.
     static Optional<AddressMessage> decode(MemorySegment message) {
         if (message.byteSize() > LONGEST) return Optional.empty();
-        var words = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).split(" ", -1);
+        var words = HeapBytes.text(message).split(" ", -1);
         boolean isRequest = words[0].equals("1");
         if (!isRequest && !words[0].equals("0")) return Optional.empty();
         var addresses = new ArrayList<Address>();

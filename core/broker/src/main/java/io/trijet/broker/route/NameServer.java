@@ -5,6 +5,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.broker.foreign.ForeignBrokers;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.Response;
@@ -29,8 +30,6 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.ClusterTopics;
 import io.trijet.shard.topic.FifoQueues;
-import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -230,6 +229,6 @@ public final class NameServer implements Feature {
         var text = "clusterName=" + config.cluster() + "\nnode=" + config.self() + "\nmode="
                 + config.mode() + "\nlistenPort="
                 + config.own().nameServer().port() + "\n";
-        exchange.answer(Response.ok(MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8))));
+        exchange.answer(Response.ok(HeapBytes.of(text)));
     }
 }

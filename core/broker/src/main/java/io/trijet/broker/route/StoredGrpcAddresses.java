@@ -58,12 +58,6 @@ public record StoredGrpcAddresses(
 
     private void put(String node, String address) {
         var fields = Fields.of("namespace", NAMESPACE, "key", node, "value", address);
-        router.ask(
-                context.number(),
-                RequestCode.PUT_KV_CONFIG,
-                fields,
-                context.config().own().broker(),
-                context.lane(),
-                _ -> {});
+        router.askOwnShard(context, RequestCode.PUT_KV_CONFIG, fields, _ -> {});
     }
 }

@@ -7,6 +7,7 @@ import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.broker.topic.TopicCreator;
 import io.trijet.broker.view.NodeView;
 import io.trijet.environment.Meter;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -36,8 +37,6 @@ import io.trijet.shard.timer.Timers;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.transaction.PendingTransactions;
 import io.trijet.storage.index.QueueKey;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -161,7 +160,7 @@ public final class SendHandler implements Feature {
 
     /// The send is judged anew once the topic is there.
     private void makeTopic(Arrival arrival, TopicConfig topic) {
-        var body = MemorySegment.ofArray(arrival.send.body().toArray(ValueLayout.JAVA_BYTE));
+        var body = HeapBytes.copyOf(arrival.send.body());
         var kept = new Arrival(arrival.send.withBody(body), arrival.exchange, arrival.bornHost);
         maker.make(topic, body.byteSize(), arrival.exchange, () -> take(kept));
     }
@@ -228,7 +227,7 @@ public final class SendHandler implements Feature {
         var full = writer.rejection((int) bytes);
         if (full != null) {
             if (!arrival.isSentBack()) rejected.addFull(arrival.isOneWay());
-            arrival.exchange.reject(full.code(), full.remark());
+            arrival.exchange.answer(full);
             return;
         }
         if (accept.isNew()) {

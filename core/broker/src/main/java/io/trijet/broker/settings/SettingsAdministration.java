@@ -117,8 +117,7 @@ public final class SettingsAdministration implements Feature {
 
     private boolean isTooEarly(Exchange exchange) {
         var tooEarly = level.rejection(FeatureLevel.SETTINGS, "dynamic settings");
-        tooEarly.ifPresent(why -> exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why));
-        return tooEarly.isPresent();
+        return exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly);
     }
 
     private void log(SettingScope scope, SettingsChange change, Exchange exchange) {

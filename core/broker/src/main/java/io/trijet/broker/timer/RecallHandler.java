@@ -72,7 +72,7 @@ public final class RecallHandler implements Feature {
                     if (writer.knowsAll()) recallIndexed(request, exchange);
                     else exchange.askAgain();
                 }),
-                () -> exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection()));
+                () -> exchange.answer(leadership.notLeader()));
     }
 
     private void recallIndexed(Request.RecallMessage request, Exchange exchange) {

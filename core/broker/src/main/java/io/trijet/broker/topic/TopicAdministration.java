@@ -137,11 +137,7 @@ public final class TopicAdministration implements Feature {
                 var known = each.get(broker);
                 var before = known == null ? inherited : known.attributes();
                 var after = topic.withAttributes(Attributes.changed(before, topic.attributes()));
-                var fault = fault(after, before);
-                if (fault.isPresent()) {
-                    exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-                    return;
-                }
+                if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(after, before))) return;
                 each.put(broker, after);
             }
             changed.add(joined(each));
@@ -207,6 +203,6 @@ public final class TopicAdministration implements Feature {
         var page = pages.page(scope, catalog(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
         var body = new TopicConfigs(page.entries(), new DataVersion(topics.version(), 0, 0)).encode();
         var fields = Fields.builder().add("totalTopicNum", page.total()).build();
-        exchange.answer(new Response(ResponseCode.SUCCESS, null, fields, body));
+        exchange.answer(Response.ok(fields, body));
     }
 }

@@ -66,7 +66,7 @@ public final class TopicStatistics implements Feature {
         }
         var body = new TopicStats(ranges, statistics.putPerSecond(topic.name())).encode();
         boolean wantsBytes = exchange.request().fields().get(TopicStats.ESTIMATED_BYTES_FIELD) != null;
-        exchange.answer(new Response(ResponseCode.SUCCESS, null, wantsBytes ? estimate(ranges) : Fields.NONE, body));
+        exchange.answer(Response.ok(wantsBytes ? estimate(ranges) : Fields.NONE, body));
     }
 
     /// The number of messages times the average size of some that are spread evenly over all queues. No field if none

@@ -16,13 +16,11 @@ import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.message.SendCapacity;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransactions;
 import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
 
 /// Handles producers' decisions on their half messages (RocketMQ: `EndTransactionProcessor`).
 ///
@@ -79,7 +77,7 @@ final class EndTransactionHandler implements Feature {
         if (!isDecided) {
             exchange.answer(Response.ok()); // The producer does not know yet: it will be asked.
         } else if (!leadership.isHere()) {
-            exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
+            exchange.answer(leadership.notLeader());
         } else if (parts.writer().physicalOffset(position) != request.physicalOffset()
                 || position >= parts.log().end()) {
             var why = "there is no message at physical offset " + request.physicalOffset();
@@ -144,9 +142,8 @@ final class EndTransactionHandler implements Feature {
     private void decide(Decision decision, StoredMessage half) {
         AppendListener waiter = outcome -> stored(decision.exchange, outcome);
         boolean isCommit = decision.request.outcome() == MessageSysFlag.TRANSACTION_COMMIT;
-        SendCapacity.@Nullable Rejection full =
-                isCommit ? decisions.commit(half, waiter) : decisions.rollBack(half, waiter);
-        if (full != null) decision.exchange.reject(full.code(), full.remark());
+        var full = isCommit ? decisions.commit(half, waiter) : decisions.rollBack(half, waiter);
+        if (full != null) decision.exchange.answer(full);
     }
 
     /// Only an elected successor is sure to have the same half message at that position.

@@ -3,6 +3,7 @@ package io.trijet.broker.transaction;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.StoredMessage;
@@ -11,7 +12,6 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.message.SendCapacity;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransaction;
 import io.trijet.shard.transaction.PendingTransactions;
@@ -67,7 +67,8 @@ final class TransactionLog {
     }
 
     /// Stores the real message, which is delivered once it is safe. Says why not if there is no room.
-    SendCapacity.@Nullable Rejection commit(StoredMessage half, AppendListener waiter) {
+    @Nullable
+    Response commit(StoredMessage half, AppendListener waiter) {
         var draft = HalfMessages.committed(half, parts.topics().find(HalfMessages.realTopic(half)));
         var full = decide(half.physicalOffset(), draft, waiter);
         if (full != null) return full;
@@ -76,7 +77,8 @@ final class TransactionLog {
         return null;
     }
 
-    SendCapacity.@Nullable Rejection rollBack(StoredMessage half, AppendListener waiter) {
+    @Nullable
+    Response rollBack(StoredMessage half, AppendListener waiter) {
         var full = decide(half.physicalOffset(), rollbackOf(half.physicalOffset()), waiter);
         if (full == null) meter.add(BrokerMetric.TRANSACTIONS_ROLLED_BACK, 1);
         return full;
@@ -108,14 +110,13 @@ final class TransactionLog {
         return true;
     }
 
-    private SendCapacity.@Nullable Rejection decide(
-            long halfPhysicalOffset, MessageDraft decision, AppendListener waiter) {
+    private @Nullable Response decide(long halfPhysicalOffset, MessageDraft decision, AppendListener waiter) {
         var full = append(decision, waiter);
         if (full == null) pending.decided(MessageWriter.position(halfPhysicalOffset));
         return full;
     }
 
-    private SendCapacity.@Nullable Rejection append(MessageDraft draft, AppendListener waiter) {
+    private @Nullable Response append(MessageDraft draft, AppendListener waiter) {
         var drafts = List.of(draft);
         int bytes = (int) writer.payloadBytes(drafts);
         var full = writer.rejection(bytes);

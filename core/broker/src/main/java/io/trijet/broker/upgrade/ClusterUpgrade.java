@@ -67,13 +67,8 @@ public final class ClusterUpgrade implements Feature {
 
     private void askLeader(Consumer<UpgradeOutcome> outcome) {
         parts.router()
-                .ask(
-                        context.number(),
-                        RequestCode.FINISH_UPGRADE,
-                        Fields.NONE,
-                        context.config().own().broker(),
-                        context.lane(),
-                        answer -> outcome.accept(reported(answer)));
+                .askOwnShard(
+                        context, RequestCode.FINISH_UPGRADE, Fields.NONE, answer -> outcome.accept(reported(answer)));
     }
 
     private static UpgradeOutcome reported(Optional<Frame> answer) {

@@ -103,14 +103,6 @@ public record NodeView(
             return list;
         }
 
-        /// Consumer offsets, by group and queue.
-        public List<OffsetView> offsets() {
-            var list = new ArrayList<OffsetView>(state.offsetCount());
-            for (var group : state.groupsWithOffsets())
-                state.offsetsOf(group).forEach((queue, next) -> list.add(new OffsetView(group, queue, next)));
-            return list;
-        }
-
         /// Reports the number of unconsumed messages for each consumer offset.
         public void forEachLag(Consumer<Lag> visitor) {
             var ends = new HashMap<>(ranges);
@@ -131,9 +123,6 @@ public record NodeView(
 
     /// One queue below the safe end: its first kept queue offset and the next to come.
     public record QueueView(QueueKey queue, long minOffset, long maxOffset) {}
-
-    /// Progress of a group in a queue.
-    public record OffsetView(String group, QueueKey queue, long queueOffset) {}
 
     /// One registered client; `groups` are its producer and consumer groups.
     public record ClientView(

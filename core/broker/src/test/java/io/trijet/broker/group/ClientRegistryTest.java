@@ -86,7 +86,8 @@ final class ClientRegistryTest {
 
         assertThat(heard(first, client("c1", List.of("h"), tags("T", "*", 1)), 1))
                 .containsExactly("g");
-        assertThat(registry.consumerGroups()).containsExactly("h");
+        assertThat(registry.consumersOf("g")).isEmpty();
+        assertThat(registry.consumersOf("h")).containsExactly(first);
     }
 
     @Test

@@ -15,4 +15,19 @@ public record MessageDraft(
         int reconsumeTimes,
         long preparedTransactionOffset,
         MessageProperties properties,
-        MemorySegment body) {}
+        MemorySegment body) {
+    /// The same message for another queue, with other properties.
+    public MessageDraft movedTo(String otherTopic, int otherQueueId, MessageProperties others) {
+        return new MessageDraft(
+                otherTopic,
+                otherQueueId,
+                flag,
+                sysFlag,
+                bornTimestamp,
+                bornHost,
+                reconsumeTimes,
+                preparedTransactionOffset,
+                others,
+                body);
+    }
+}

@@ -114,10 +114,6 @@ public final class MessageProperties {
         return edit().set(name, value).build();
     }
 
-    public MessageProperties without(String name) {
-        return edit().remove(name).build();
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof MessageProperties properties && Arrays.equals(encoded, properties.encoded);

@@ -63,4 +63,12 @@ public record StoredMessage(
                 properties,
                 body);
     }
+
+    /// The bytes of `draft` as if it had been stored in this message's place.
+    public MemorySegment encodeAs(MessageDraft draft) {
+        var bytes = MemorySegment.ofArray(new byte[MessageCodec.size(draft, storeHost)]);
+        var placement = new MessagePlacement(queueOffset, physicalOffset, storeTimestamp, storeHost);
+        MessageCodec.encode(bytes, 0, draft, placement);
+        return bytes;
+    }
 }

@@ -24,7 +24,7 @@ final class DelayTest {
     void a_level_counts_before_a_time_and_a_delay_before_a_date() {
         var all = Map.of("DELAY", "3", "TIMER_DELAY_SEC", "2", "TIMER_DELAY_MS", "5", "TIMER_DELIVER_MS", "9999");
         assertThat(of(all)).isEqualTo(new Delay.Level(3));
-        assertThat(MessageProperties.of(all).without("DELAY"))
+        assertThat(MessageProperties.of(all).edit().remove("DELAY").build())
                 .satisfies(rest -> assertThat(Delay.of(rest, 1_000)).isEqualTo(new Delay.Until(3_000)));
         assertThat(of(Map.of("TIMER_DELAY_MS", "5", "TIMER_DELIVER_MS", "9999")))
                 .isEqualTo(new Delay.Until(1_005));

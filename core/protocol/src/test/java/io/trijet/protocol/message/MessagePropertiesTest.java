@@ -63,8 +63,8 @@ final class MessagePropertiesTest {
         assertThat(edited).hasToString("{TAGS=b, NEW=\u00e9}");
         assertThat(KEYS_AND_TAGS).hasToString("{KEYS=k1 k2, TAGS=a}");
         assertThat(KEYS_AND_TAGS.with("TAGS", "z").get("TAGS")).contains("z");
-        assertThat(KEYS_AND_TAGS.without("TAGS")).hasToString("{KEYS=k1 k2}");
-        assertThat(KEYS_AND_TAGS.without("NONE")).isSameAs(KEYS_AND_TAGS);
+        assertThat(KEYS_AND_TAGS.edit().remove("TAGS").build()).hasToString("{KEYS=k1 k2}");
+        assertThat(KEYS_AND_TAGS.edit().remove("NONE").build()).isSameAs(KEYS_AND_TAGS);
         assertThat(KEYS_AND_TAGS.edit().set("X", "1").set("X", "2").build().get("X"))
                 .contains("2");
     }

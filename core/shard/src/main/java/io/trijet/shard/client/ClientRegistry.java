@@ -167,11 +167,6 @@ public final class ClientRegistry {
         return List.copyOf(producers.getOrDefault(group, Set.of()));
     }
 
-    /// Consumer groups that have a member here.
-    public SortedSet<String> consumerGroups() {
-        return Collections.unmodifiableSortedSet(consumers.navigableKeySet());
-    }
-
     /// Producer groups that have a member here.
     public SortedSet<String> producerGroups() {
         return Collections.unmodifiableSortedSet(producers.navigableKeySet());

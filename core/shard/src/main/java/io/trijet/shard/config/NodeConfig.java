@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -163,59 +164,65 @@ public record NodeConfig(
 
         /// These settings with another part. One method for each type, so that the compiler finds what is no part.
         public Settings with(IndexConfig other) {
-            return new SettingsDraft(this).index(other).settings();
+            return changed(draft -> draft.index = other);
         }
 
         public Settings with(Retention.Limits other) {
-            return new SettingsDraft(this).retention(other).settings();
+            return changed(draft -> draft.retention = other);
         }
 
         public Settings with(ReplicationConfig other) {
-            return new SettingsDraft(this).replication(other).settings();
+            return changed(draft -> draft.replication = other);
         }
 
         public Settings with(DetectorConfig other) {
-            return new SettingsDraft(this).detector(other).settings();
+            return changed(draft -> draft.detector = other);
         }
 
         public Settings with(Limits other) {
-            return new SettingsDraft(this).protocol(other).settings();
+            return changed(draft -> draft.protocol = other);
         }
 
         public Settings with(BrokerLimits other) {
-            return new SettingsDraft(this).limits(other).settings();
+            return changed(draft -> draft.limits = other);
         }
 
         /// Both at once: a topic that is created has no more queues than a topic may have.
         public Settings with(BrokerLimits otherLimits, AutoCreation otherCreation) {
-            return new SettingsDraft(this)
-                    .limits(otherLimits)
-                    .creation(otherCreation)
-                    .settings();
+            return changed(draft -> {
+                draft.limits = otherLimits;
+                draft.creation = otherCreation;
+            });
         }
 
         public Settings with(AutoCreation other) {
-            return new SettingsDraft(this).creation(other).settings();
+            return changed(draft -> draft.creation = other);
         }
 
         public Settings with(TransactionLimits other) {
-            return new SettingsDraft(this).transactions(other).settings();
+            return changed(draft -> draft.transactions = other);
         }
 
         public Settings with(DelayLimits other) {
-            return new SettingsDraft(this).delays(other).settings();
+            return changed(draft -> draft.delays = other);
         }
 
         public Settings with(AccessSettings other) {
-            return new SettingsDraft(this).access(other).settings();
+            return changed(draft -> draft.access = other);
         }
 
         public Settings with(SiteSettings other) {
-            return new SettingsDraft(this).site(other).settings();
+            return changed(draft -> draft.site = other);
         }
 
         public Settings with(NameServerSettings other) {
-            return new SettingsDraft(this).nameServer(other).settings();
+            return changed(draft -> draft.nameServer = other);
+        }
+
+        private Settings changed(Consumer<SettingsDraft> change) {
+            var draft = new SettingsDraft(this);
+            change.accept(draft);
+            return draft.settings();
         }
     }
 
@@ -275,6 +282,10 @@ public record NodeConfig(
     /// The nodes of the cluster now, in the order of their numbers.
     public List<Member> members() {
         return nodes.present();
+    }
+
+    public List<NodeId> memberIds() {
+        return members().stream().map(Member::node).toList();
     }
 
     public Member member(NodeId node) {

@@ -112,6 +112,10 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return nodes.stream().filter(listed -> listed.role() != Role.LEFT).toList();
     }
 
+    public boolean isPresent(NodeId node) {
+        return present().stream().anyMatch(listed -> listed.node().equals(node));
+    }
+
     /// The list that a cluster begins with once its nodes change: all vote. By number.
     public static NodeList formed(SequencedMap<NodeId, Address> members) {
         var nodes = new ArrayList<Listed>();

@@ -10,22 +10,22 @@ import io.trijet.storage.Retention;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.IndexConfig;
 
-/// A copy of a node's settings with one part replaced.
+/// A mutable copy of a node's settings, in which `Settings.with` replaces a part.
 final class SettingsDraft {
     private final StorageConfig storage;
-    private IndexConfig index;
-    private Retention.Limits retention;
-    private ReplicationConfig replication;
-    private DetectorConfig detector;
-    private Limits protocol;
-    private BrokerLimits limits;
-    private AutoCreation creation;
+    IndexConfig index;
+    Retention.Limits retention;
+    ReplicationConfig replication;
+    DetectorConfig detector;
+    Limits protocol;
+    BrokerLimits limits;
+    AutoCreation creation;
     private final AdmissionDelays admission;
-    private TransactionLimits transactions;
-    private DelayLimits delays;
-    private AccessSettings access;
-    private NameServerSettings nameServer;
-    private SiteSettings site;
+    TransactionLimits transactions;
+    DelayLimits delays;
+    AccessSettings access;
+    NameServerSettings nameServer;
+    SiteSettings site;
 
     SettingsDraft(NodeConfig.Settings from) {
         storage = from.storage();
@@ -42,66 +42,6 @@ final class SettingsDraft {
         access = from.access();
         nameServer = from.nameServer();
         site = from.site();
-    }
-
-    SettingsDraft index(IndexConfig other) {
-        index = other;
-        return this;
-    }
-
-    SettingsDraft retention(Retention.Limits other) {
-        retention = other;
-        return this;
-    }
-
-    SettingsDraft replication(ReplicationConfig other) {
-        replication = other;
-        return this;
-    }
-
-    SettingsDraft detector(DetectorConfig other) {
-        detector = other;
-        return this;
-    }
-
-    SettingsDraft protocol(Limits other) {
-        protocol = other;
-        return this;
-    }
-
-    SettingsDraft limits(BrokerLimits other) {
-        limits = other;
-        return this;
-    }
-
-    SettingsDraft creation(AutoCreation other) {
-        creation = other;
-        return this;
-    }
-
-    SettingsDraft transactions(TransactionLimits other) {
-        transactions = other;
-        return this;
-    }
-
-    SettingsDraft delays(DelayLimits other) {
-        delays = other;
-        return this;
-    }
-
-    SettingsDraft access(AccessSettings other) {
-        access = other;
-        return this;
-    }
-
-    SettingsDraft nameServer(NameServerSettings other) {
-        nameServer = other;
-        return this;
-    }
-
-    SettingsDraft site(SiteSettings other) {
-        site = other;
-        return this;
     }
 
     NodeConfig.Settings settings() {

@@ -2,8 +2,8 @@
 package io.trijet.shard.forward;
 
 import io.trijet.environment.Address;
+import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -95,7 +95,7 @@ sealed interface ForwardedMessage {
                 && hostBytes <= bytes.remaining();
         if (!isSound) return Optional.empty();
         var from = bytes.position();
-        var host = new String(message.asSlice(from, hostBytes).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+        var host = HeapBytes.text(message.asSlice(from, hostBytes));
         var frame = message.asSlice(from + hostBytes);
         return Optional.of(new Request(boot, id, shard, budget, new Address(host, port), frame));
     }

@@ -38,7 +38,6 @@ public final class MessageArrivals implements QueueListener {
 
     @Override
     public void topicDeleted(String topic) {
-        for (var listener : listeners) listener.topicDeleted(topic);
         for (var listener : deletionListeners) listener.accept(topic);
     }
 }

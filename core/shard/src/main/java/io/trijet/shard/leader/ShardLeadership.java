@@ -2,6 +2,8 @@
 package io.trijet.shard.leader;
 
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -116,5 +118,10 @@ public final class ShardLeadership {
         }
         return "node " + config.self() + " is not the leader of " + shard + "; the leader is " + leader.get() + " at "
                 + config.member(leader.get()).broker();
+    }
+
+    /// The response to a request that only the leader can serve.
+    public Response notLeader() {
+        return Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, rejection());
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.shard.message;
 
 import io.trijet.environment.Meter;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -22,7 +23,6 @@ import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
@@ -137,7 +137,7 @@ public final class MessageFinder {
                 size = MessageCodec.storedBytes(head.bytes(), 0);
             }
             try (var view = log.read(record, position, size)) {
-                return Optional.of(MemorySegment.ofArray(view.bytes().toArray(ValueLayout.JAVA_BYTE)));
+                return Optional.of(HeapBytes.copyOf(view.bytes()));
             }
         } catch (ArchivedRecordException _) {
             return Optional.empty();

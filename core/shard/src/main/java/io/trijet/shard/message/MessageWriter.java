@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.message;
 
+import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageId;
@@ -128,7 +129,7 @@ public final class MessageWriter {
     }
 
     /// Why an append of this many bytes must be rejected now; null if there is capacity.
-    public SendCapacity.@Nullable Rejection rejection(int payloadBytes) {
+    public @Nullable Response rejection(int payloadBytes) {
         return room.rejection(payloadBytes);
     }
 

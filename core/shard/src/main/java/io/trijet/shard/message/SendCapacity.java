@@ -2,6 +2,7 @@
 package io.trijet.shard.message;
 
 import io.trijet.environment.Meter;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.append.PendingAppends;
@@ -13,18 +14,15 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. `diskRejection` takes a number of bytes and returns why the disk cannot accept them; null
 /// if it can.
 public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String> diskRejection, Meter meter) {
-    /// Error for the sender, as a code of `ResponseCode` and words for people.
-    public record Rejection(int code, String remark) {}
-
     /// Null if there is room for so many bytes.
     @Nullable
-    Rejection rejection(int bytes) {
+    Response rejection(int bytes) {
         if (!pending.hasRoom(bytes)) {
             meter.add(BrokerMetric.SENDS_BUSY, 1);
-            return new Rejection(
+            return Response.reject(
                     ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
         }
         var why = diskRejection.apply(bytes);
-        return why == null ? null : new Rejection(ResponseCode.SERVICE_NOT_AVAILABLE, why);
+        return why == null ? null : Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, why);
     }
 }

@@ -2,8 +2,8 @@
 package io.trijet.shard.quota;
 
 import io.trijet.environment.Connection;
+import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.List;
 
 /// Delays a client's response until a given time.
@@ -20,7 +20,7 @@ final class ThrottledResponse extends AnswerPath {
     @Override
     public void push(MemorySegment bytes) {
         if (untilNanos - held.nowNanos() > 0) {
-            var own = MemorySegment.ofArray(bytes.toArray(ValueLayout.JAVA_BYTE));
+            var own = HeapBytes.copyOf(bytes);
             if (held.hold(untilNanos, own.byteSize(), () -> client.push(own))) return;
         }
         client.push(bytes);

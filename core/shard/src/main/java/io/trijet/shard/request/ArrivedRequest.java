@@ -8,6 +8,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.FrameWriter;
 import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.ReplyFormat;
@@ -19,7 +20,6 @@ import io.trijet.protocol.Result;
 import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -113,9 +113,7 @@ public record ArrivedRequest(
 
     /// The same with bytes of its own, to keep it.
     public ArrivedRequest own() {
-        return body.byteSize() == 0 || submission != null
-                ? this
-                : withBody(MemorySegment.ofArray(body.toArray(ValueLayout.JAVA_BYTE)));
+        return body.byteSize() == 0 || submission != null ? this : withBody(HeapBytes.copyOf(body));
     }
 
     public ArrivedRequest withBody(MemorySegment other) {

@@ -7,6 +7,7 @@ import io.trijet.protocol.Result;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.storage.Log.LogView;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// One request and its single response.
@@ -71,6 +72,12 @@ public final class Exchange {
     /// `remark` is shown to users: say what is wrong and what to do.
     public void reject(int responseCode, String remark) {
         answer(Response.reject(responseCode, remark));
+    }
+
+    /// Rejects the request if there is a `fault`, and returns whether it did.
+    public boolean rejectIfPresent(int responseCode, Optional<String> fault) {
+        fault.ifPresent(why -> reject(responseCode, why));
+        return fault.isPresent();
     }
 
     /// The outcome is unknown: closes the connection, so that the client asks elsewhere.

@@ -6,10 +6,10 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -42,7 +42,7 @@ public final class InternalConnection implements Connection {
 
     @Override
     public void push(MemorySegment bytes) {
-        var whole = MemorySegment.ofArray(bytes.toArray(ValueLayout.JAVA_BYTE));
+        var whole = HeapBytes.copyOf(bytes);
         try {
             receive(Optional.of(FrameCodec.decode(whole, limits)));
         } catch (MalformedFrameException e) {
@@ -60,12 +60,6 @@ public final class InternalConnection implements Connection {
         if (heard.getAndSet(true)) return;
         closings.end();
         whenKnown.accept(answer);
-    }
-
-    /// Signals that the requester has gone: work on the response may stop, but a response is still delivered to the
-    /// listener.
-    public void hangUp() {
-        closings.end();
     }
 
     /// It ends with its answer.

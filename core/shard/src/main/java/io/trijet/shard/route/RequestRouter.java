@@ -15,6 +15,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.name.Language;
+import io.trijet.shard.ShardContext;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.forward.ShardEndpoint;
@@ -190,6 +191,15 @@ public final class RequestRouter {
     /// The same with any question.
     public void ask(int shard, Frame wanted, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
         request(wanted, onBehalfOf, asker, whenKnown).ifPresent(request -> ask(shard, request));
+    }
+
+    /// Asks the shard of `asker` on behalf of this node; `whenKnown` is called on that shard's lane.
+    public void askOwnShard(ShardContext asker, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
+        askOwnShard(asker, requestFrame(code, fields, Response.NO_BODY), whenKnown);
+    }
+
+    public void askOwnShard(ShardContext asker, Frame wanted, Consumer<Optional<Frame>> whenKnown) {
+        ask(asker.number(), wanted, config.own().broker(), asker.lane(), whenKnown);
     }
 
     /// Builds a request from this node itself; empty if the request is malformed, which is also reported as its

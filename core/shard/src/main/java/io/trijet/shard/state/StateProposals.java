@@ -16,6 +16,9 @@ import java.util.Optional;
 ///
 /// Owned by the shard's lane.
 public final class StateProposals {
+    public static final Response OVERLOADED = Response.reject(
+            ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
+
     private final StateMachine machine;
     private final Appender appender;
     private final PendingAppends waiting;
@@ -45,22 +48,18 @@ public final class StateProposals {
     /// The same for several, one behind the other: all or none are proposed.
     public void make(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         if (!waiting.hasRoom(0)) {
-            exchange.reject(
-                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
+            exchange.answer(OVERLOADED);
             return;
         }
         var fault =
                 changes.stream().map(machine::fault).flatMap(Optional::stream).findFirst();
-        if (fault.isPresent()) {
-            exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
-            return;
-        }
+        if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault)) return;
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
             if (outcome != AppendOutcome.UNKNOWN) events.made(changes, exchange.request());
             report(outcome, exchange, whenSafe);
         }));
-        if (!proposed) exchange.reject(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.rejection());
+        if (!proposed) exchange.answer(leadership.notLeader());
     }
 
     private static void report(AppendOutcome outcome, Exchange exchange, Response whenSafe) {

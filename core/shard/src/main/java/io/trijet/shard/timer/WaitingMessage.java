@@ -45,17 +45,9 @@ public final class WaitingMessage {
                 .set(PropertyNames.REAL_QUEUE_ID, Integer.toString(message.queueId()))
                 .set(PropertyNames.TIMER_DUE_MILLIS, Long.toString(schedule.dueMillis()))
                 .build();
-        return new MessageDraft(
-                hasLevel ? Names.SCHEDULE_TOPIC : Names.TIMER_TOPIC,
-                hasLevel ? schedule.level() - 1 : 0,
-                message.flag(),
-                message.sysFlag(),
-                message.bornTimestamp(),
-                message.bornHost(),
-                message.reconsumeTimes(),
-                message.preparedTransactionOffset(),
-                properties,
-                message.body());
+        return hasLevel
+                ? message.movedTo(Names.SCHEDULE_TOPIC, schedule.level() - 1, properties)
+                : message.movedTo(Names.TIMER_TOPIC, 0, properties);
     }
 
     /// The properties without those that request a delay.

@@ -90,7 +90,12 @@ public final class ControlApi implements AutoCloseable {
         var rule = new AccessRule(OwnHostNames.of(facts.get().config()), publicUrl, isReachable, token);
         logins = new Logins(facts.get().config().login(), rule, queries::roles, meter);
         access = new HttpAccess(
-                rule, TokenFile.of(data), Callers.ofThisProcess(), policy(facts.get().config()), queries, logins);
+                rule,
+                TokenFile.of(data),
+                Callers.ofThisProcess(),
+                policy(facts.get().config()),
+                queries,
+                logins);
         var builder = WebServer.builder()
                 .address(address)
                 .port(listen.port())

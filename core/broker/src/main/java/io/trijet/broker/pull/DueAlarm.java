@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.broker.pop;
+package io.trijet.broker.pull;
 
 import io.trijet.environment.Lane;
 import io.trijet.shard.ShardContext;
 import org.jspecify.annotations.Nullable;
 
 /// One timer for many deadlines: fires at the earliest one set since it last fired. Owned by the shard's lane.
-final class DueAlarm {
+public final class DueAlarm {
     private final ShardContext context;
     private final Runnable ring;
     private Lane.@Nullable Timer timer;
     private long atNanos;
 
-    DueAlarm(ShardContext context, Runnable ring) {
+    public DueAlarm(ShardContext context, Runnable ring) {
         this.context = context;
         this.ring = ring;
     }
 
-    void cancel() {
+    public void cancel() {
         if (timer != null) timer.cancel();
         timer = null;
     }
 
-    void atNanos(long nanos) {
+    public void atNanos(long nanos) {
         if (timer != null && atNanos - nanos <= 0) return;
         if (timer != null) timer.cancel();
         atNanos = nanos;
