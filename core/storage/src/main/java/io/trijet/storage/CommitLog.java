@@ -481,6 +481,11 @@ public final class CommitLog implements Log {
         damage.scrubber().include(files);
     }
 
+    /// Has the scrubber share its rate with those of the node's other logs.
+    public void scrubAt(ScrubPace pace) {
+        damage.scrubber().share(pace);
+    }
+
     @Override
     public long scrubPasses() {
         return damage.scrubber().passes();

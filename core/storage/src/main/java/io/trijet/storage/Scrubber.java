@@ -51,6 +51,7 @@ final class Scrubber {
     private boolean isUrgent;
     private boolean isStarted;
     private ScrubbedFiles included = ScrubbedFiles.NONE;
+    private ScrubPace pace = new ScrubPace();
     private boolean isIncludedNext;
     private final Schedule ofLog = new Schedule();
     private final Schedule ofIncluded = new Schedule();
@@ -97,6 +98,10 @@ final class Scrubber {
         others.onSuspect(() -> {
             if (isStarted) comeBackIn(HURRY_NANOS);
         });
+    }
+
+    void share(ScrubPace ofNode) {
+        pace = ofNode;
     }
 
     ScrubbedFiles included() {
@@ -168,7 +173,7 @@ final class Scrubber {
         boolean isSuspect = included.hasSuspects();
         long bytes = included.checkNext(buffer);
         context.meter().add(StorageMetric.SCRUBBED_BYTES, bytes);
-        return pause(now, isSuspect ? HURRY_NANOS : Math.max(HURRY_NANOS, pacedNanos(bytes)));
+        return pause(now, isSuspect ? HURRY_NANOS : Math.max(HURRY_NANOS, pacedNanos(now, bytes)));
     }
 
     private long checkLog(CorruptRangeFinder walking, long now) {
@@ -178,11 +183,11 @@ final class Scrubber {
         }
         walking.takeFound().forEach(found);
         if (isOver(walking)) end(now);
-        return pause(now, isUrgent ? HURRY_NANOS : pacedNanos(STEP_BYTES));
+        return pause(now, isUrgent ? HURRY_NANOS : pacedNanos(now, STEP_BYTES));
     }
 
-    private long pacedNanos(long bytes) {
-        return bytes * SECOND_NANOS / Math.max(1, config.bytesPerSecond());
+    private long pacedNanos(long now, long bytes) {
+        return pace.pauseAfter(now, bytes * SECOND_NANOS / Math.max(1, config.bytesPerSecond()));
     }
 
     /// The pause after a step that began at `begunNanos`: longer than `pacedNanos` if the step was slow.

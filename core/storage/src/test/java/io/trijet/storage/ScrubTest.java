@@ -305,6 +305,25 @@ final class ScrubTest {
     }
 
     @Test
+    void it_waits_while_other_logs_of_the_node_use_the_rate() throws IOException {
+        var pace = new ScrubPace();
+        log.scrubAt(pace);
+        pace.pauseAfter(fixture.node.clock().nanos(), Duration.ofSeconds(5).toNanos());
+        scrub();
+        assertThat(fixture.meter().count(StorageMetric.SCRUB_PASSES)).isZero();
+        pass();
+        assertThat(fixture.meter().count(StorageMetric.SCRUB_PASSES)).isPositive();
+    }
+
+    @Test
+    void logs_that_share_a_rate_take_turns_and_save_nothing_up() {
+        var pace = new ScrubPace();
+        assertThat(List.of(pace.pauseAfter(0, 10), pace.pauseAfter(0, 10), pace.pauseAfter(10, 10)))
+                .containsExactly(10L, 20L, 20L);
+        assertThat(pace.pauseAfter(1_000, 10)).isEqualTo(10);
+    }
+
+    @Test
     void a_cut_and_a_new_beginning_forget_what_was_found_above() throws IOException {
         rot(positions.get(30) + 40);
         scrub();

@@ -153,7 +153,7 @@ public final class Keys {
     public static final Key<Long> SCRUB_BYTES_PER_SECOND = key(
             "scrub-bytes-per-second",
             "8MiB",
-            "rate of background corruption checks of the log and kept files; 0: off",
+            "rate of a node's background corruption checks of logs and kept files; 0: off",
             Units::bytes);
     public static final Key<Duration> SCRUB_EVERY =
             key("scrub-every", "24h", "pause between complete scrubs", Units::duration);

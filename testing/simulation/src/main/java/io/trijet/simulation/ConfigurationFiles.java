@@ -110,7 +110,7 @@ final class ConfigurationFiles implements SettingsReader {
                 defaults.markInterval(),
                 plan.faults().contains(Fault.ROT),
                 // Version 5 clients keep a cluster idle for minutes.
-                new ScrubConfig(8L << 20, Duration.ofSeconds(plan.faults().contains(Fault.VERSION_5) ? 15 : 1)),
+                new ScrubConfig(24L << 20, Duration.ofSeconds(plan.faults().contains(Fault.VERSION_5) ? 15 : 1)),
                 new DivergedLimits(64L << 20, 20),
                 segment);
     }

@@ -29,6 +29,7 @@ import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.route.ShardSelector;
 import io.trijet.shard.state.SharedCatalog;
+import io.trijet.storage.ScrubPace;
 import java.io.IOException;
 
 /// The objects shared by all shards of one node, grouped by purpose. Each documents its owner; any lane may read.
@@ -44,7 +45,8 @@ public record NodeParts(
         ClusterState cluster,
         SummedGauges gauges,
         NodeEvents events,
-        Backlogs backlogs) {
+        Backlogs backlogs,
+        ScrubPace scrubPace) {
     public static NodeParts of(NodeConfig config, NodeClock clock, FailureDetector detector) throws IOException {
         var environment = clock.environment();
         var leads = new ShardLeaders(environment.clock().nanos());
@@ -98,6 +100,7 @@ public record NodeParts(
                         new ClusterRetention(config, environment.clock(), catalog)),
                 new SummedGauges(environment.meter()),
                 new NodeEvents(environment.clock()),
-                new Backlogs());
+                new Backlogs(),
+                new ScrubPace());
     }
 }

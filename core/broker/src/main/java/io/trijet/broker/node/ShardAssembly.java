@@ -93,6 +93,7 @@ final class ShardAssembly {
                 new LogIdentity(config.clusterId(), context.name()),
                 settings.storage(),
                 config.mode() == ReplicationMode.SINGLE ? DamagePolicy.REFUSE : DamagePolicy.REPAIR);
+        log.scrubAt(node.scrubPace());
         var arrivals = new MessageArrivals();
         var indexes = ShardIndexes.open(files, settings.index(), this::transactions, arrivals, ShardAssembly::stop);
         var checkpoints = Checkpoints.open(files, ShardAssembly::stop);
