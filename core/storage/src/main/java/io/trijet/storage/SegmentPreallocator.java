@@ -36,6 +36,7 @@ final class SegmentPreallocator {
     private final Consumer<IOException> failed;
 
     private long frontier;
+    /// The largest recent fsync. A few small ones between large ones must not start the writing of zeros.
     private long fsyncedBytes;
     private long fsyncedSegment = -1;
     private long retryAtNanos = Long.MIN_VALUE;
@@ -62,7 +63,7 @@ final class SegmentPreallocator {
 
     /// An fsync of this many bytes began; 0 if none did.
     void fsynced(long bytes) {
-        if (bytes > 0) fsyncedBytes = bytes;
+        if (bytes > 0) fsyncedBytes = Math.max(bytes, fsyncedBytes - fsyncedBytes / 4);
     }
 
     /// The log was written up to `writtenEnd`, the last `bytes` of it just now: fills a share of the space

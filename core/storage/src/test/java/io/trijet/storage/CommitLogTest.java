@@ -111,6 +111,18 @@ final class CommitLogTest {
         assertThat(isFilledAhead(log)).isTrue();
     }
 
+    @Test
+    void a_few_small_fsyncs_between_large_ones_fill_nothing_ahead() throws IOException {
+        var log = fixture.format();
+        for (int kibibytes : new int[] {256, 256, 1, 1}) {
+            fixture.on(() -> {
+                for (int i = 0; i < kibibytes; i++) log.append(RecordKind.MESSAGES, 1, 1024 - 32, (_, _) -> {});
+            });
+            fixture.persist(log);
+        }
+        assertThat(isFilledAhead(log)).isFalse();
+    }
+
     private boolean isFilledAhead(CommitLog log) throws IOException {
         fixture.root().leave(0);
         boolean[] has = new boolean[1];

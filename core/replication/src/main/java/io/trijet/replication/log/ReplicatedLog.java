@@ -95,7 +95,13 @@ public final class ReplicatedLog {
         checkpoints = parts.checkpoints();
         state = new ReplicatedState(this, parts, store);
         commit = new GroupCommit(
-                log, lane, environment.clock(), config.pace().gather().toNanos(), this::shipGathered, this::fail);
+                log,
+                this::safeEnd,
+                lane,
+                environment.clock(),
+                config.pace().gather().toNanos(),
+                this::shipGathered,
+                this::fail);
         fsyncs = new FsyncTimer(environment.clock(), parts.sites()::fsynced);
         isAlone = parts.membership().others().isEmpty();
         history = new LeadershipHistory(environment.clock(), parts.membership().self());
@@ -215,6 +221,7 @@ public final class ReplicatedLog {
 
     /// The log grew: it is written, fsynced and shipped at the end of this pass.
     public void onAppended() {
+        commit.appended();
         if (isPassDue) return;
         isPassDue = true;
         lane.defer(this::endPass);

@@ -38,11 +38,13 @@ final class GroupCommitTest {
         var context = new StorageContext(node.disk().directory("g"), node.lane("g"), environment.clock(), node.meter());
         CommitLog.format(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE);
         log = CommitLog.open(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE, DamagePolicy.REFUSE);
-        commit = new GroupCommit(log, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add);
+        commit = new GroupCommit(
+                log, log::persistedEnd, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add);
     }
 
     private void gatherFor(Duration time) {
-        commit = new GroupCommit(log, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add);
+        commit = new GroupCommit(
+                log, log::persistedEnd, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add);
     }
 
     private void write(int bytes) {
@@ -56,6 +58,12 @@ final class GroupCommitTest {
                 throw new UncheckedIOException(e);
             }
         });
+    }
+
+    /// Small appends of as many clients, in one pass.
+    private void appendOf(int writerCount) {
+        for (int i = 0; i < writerCount; i++) commit.appended();
+        write(64);
     }
 
     private long fsyncs() {
@@ -131,6 +139,55 @@ final class GroupCommitTest {
         write(64);
         settle();
         assertThat(fsyncs()).isEqualTo(3);
+    }
+
+    @Test
+    void the_first_of_many_writers_waits_until_the_others_have_come() {
+        gatherFor(Duration.ofHours(1));
+        appendOf(GroupCommit.GATHER_FROM_WRITERS);
+        settle();
+        long first = log.end();
+        for (int i = 1; i < GroupCommit.GATHER_FROM_WRITERS; i++) appendOf(1);
+        settle();
+        assertThat(log.persistedEnd()).isEqualTo(first);
+        appendOf(1);
+        settle();
+        assertThat(log.persistedEnd()).isEqualTo(log.end());
+        assertThat(fsyncs()).isEqualTo(2);
+    }
+
+    @Test
+    void a_few_writers_do_not_wait_for_each_other() {
+        gatherFor(Duration.ofHours(1));
+        appendOf(GroupCommit.GATHER_FROM_WRITERS - 1);
+        settle();
+        appendOf(1);
+        settle();
+        assertThat(log.persistedEnd()).isEqualTo(log.end());
+    }
+
+    @Test
+    void writers_whose_fsync_is_under_way_are_counted() {
+        gatherFor(Duration.ofHours(1));
+        appendOf(GroupCommit.GATHER_FROM_WRITERS / 2);
+        appendOf(GroupCommit.GATHER_FROM_WRITERS / 2);
+        settle();
+        long both = log.end();
+        appendOf(1);
+        settle();
+        assertThat(log.persistedEnd()).isEqualTo(both);
+    }
+
+    @Test
+    void writers_that_have_left_are_soon_not_waited_for() {
+        appendOf(10_000);
+        settle();
+        for (int i = 0; i < 25; i++) {
+            appendOf(1);
+            settle();
+            assertThat(log.persistedEnd()).isEqualTo(log.end());
+        }
+        assertThat(gathered).isBetween(1, 24);
     }
 
     @Test
