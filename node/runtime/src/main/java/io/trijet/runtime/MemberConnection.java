@@ -2,6 +2,8 @@
 package io.trijet.runtime;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Future;
@@ -42,6 +44,10 @@ final class MemberConnection extends ByteToMessageDecoder {
     /// usually lacks a processor. Longer than an election waits for a silent leader.
     private static final int STARVATION_FACTOR = 3;
 
+    private static final int MIN_READ_BYTES = 1 << 11;
+    /// A whole append usually fits, and is then not copied to join its parts.
+    private static final int MAX_READ_BYTES = 1 << 20;
+
     private final HandshakeSide side;
     private final MemberLimits limits;
     private final Owner owner;
@@ -65,6 +71,16 @@ final class MemberConnection extends ByteToMessageDecoder {
                 loops.isEpoll() ? limits.silence().multipliedBy(STARVATION_FACTOR) : limits.silence(),
                 () -> send(MemberSilence.channel(), MemorySegment.NULL, MemorySegment.NULL),
                 this::endSilent);
+    }
+
+    /// With a small heap, Netty's default allocator takes each buffer above 16 KiB from the system and zeroes it.
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        ctx.channel()
+                .config()
+                .setAllocator(PooledByteBufAllocator.DEFAULT)
+                .setRecvByteBufAllocator(
+                        new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES));
     }
 
     @Override
