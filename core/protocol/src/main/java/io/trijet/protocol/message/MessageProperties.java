@@ -4,6 +4,9 @@ package io.trijet.protocol.message;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +27,9 @@ public final class MessageProperties {
     private static final byte AFTER_NAME = 1;
     private static final byte AFTER_VALUE = 2;
     private static final long ABSENT = -1;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long LOW_BITS = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final byte[] encoded;
 
@@ -170,9 +176,15 @@ public final class MessageProperties {
         }
     }
 
-    /// Index of the next `separator` at or after `at`, or the end.
+    /// Index of the next `separator` at or after `at`, or the end. It compares eight bytes at a time, because each
+    /// replica looks up several properties of every message.
     private int indexOf(byte wanted, int at) {
         int i = at;
+        for (; i <= encoded.length - Long.BYTES; i += Long.BYTES) {
+            long zeroWhereEqual = (long) WORDS.get(encoded, i) ^ (LOW_BITS * wanted);
+            long found = (zeroWhereEqual - LOW_BITS) & ~zeroWhereEqual & HIGH_BITS;
+            if (found != 0) return i + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+        }
         while (i < encoded.length && encoded[i] != wanted) i++;
         return i;
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,18 @@ final class MessagePropertiesTest {
         assertThat(KEYS_AND_TAGS.contains("KEYS")).isTrue();
         assertThat(KEYS_AND_TAGS.tagHash()).isEqualTo(97);
         assertThat(MessageProperties.NONE.tagHash()).isZero();
+    }
+
+    @Test
+    void separators_are_found_at_any_position_and_beside_any_byte() {
+        for (var filler : List.of("x", "\u0000", "\u0003", "\u0081", "\u0082"))
+            for (int nameLength = 1; nameLength < 20; nameLength++)
+                for (int valueLength = 1; valueLength < 20; valueLength++) {
+                    var pairs = Map.of("n".repeat(nameLength), filler.repeat(valueLength), "last", filler);
+                    var properties = MessageProperties.of(new TreeMap<>(pairs).reversed());
+                    assertThat(read(properties)).isEqualTo(pairs);
+                    assertThat(properties.get("last")).contains(filler);
+                }
     }
 
     @Test
