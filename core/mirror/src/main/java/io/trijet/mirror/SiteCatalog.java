@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
@@ -8,67 +9,46 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.name.Names;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 
 /// Requests for the topics and consumer groups of one cluster. Each fails unless every broker name responds.
 record SiteCatalog(SiteCalls calls) {
-    private static final int PAGE = 2_000;
-
     /// Each topic by name, as each broker name has it that does.
     CompletableFuture<SortedMap<String, SortedMap<String, TopicConfig>>> topics() {
         var topics = new TreeMap<String, SortedMap<String, TopicConfig>>();
-        return onEach(broker -> pages(
-                        from -> calls.leader(
-                                broker,
-                                RequestCode.GET_ALL_TOPIC_CONFIG,
-                                Fields.builder().add("topicSeq", from).add("maxTopicNum", PAGE),
-                                answer -> TopicConfigs.fromJson(Json.read(answer.body()))
-                                        .topics()),
-                        topic -> topics.computeIfAbsent(topic.name(), _ -> new TreeMap<>())
-                                .put(broker, topic)))
+        return onEach(broker -> pages(broker, CatalogPages.Table.TOPICS, TopicConfig::fromJson)
+                        .thenAccept(
+                                all -> all.forEach((name, topic) -> topics.computeIfAbsent(name, _ -> new TreeMap<>())
+                                        .put(broker, topic))))
                 .thenApply(_ -> topics);
     }
 
     CompletableFuture<Collection<GroupConfig>> groups() {
         var groups = new TreeMap<String, GroupConfig>();
-        return onEach(broker -> pages(
-                        from -> calls.leader(
-                                broker,
-                                RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
-                                Fields.builder().add("groupSeq", from).add("maxGroupNum", PAGE),
-                                answer -> GroupConfigs.fromJson(Json.read(answer.body()))
-                                        .groups()),
-                        group -> groups.putIfAbsent(group.name(), group)))
+        return onEach(broker -> pages(broker, CatalogPages.Table.GROUPS, GroupConfig::fromJson)
+                        .thenAccept(all -> all.forEach(groups::putIfAbsent)))
                 .thenApply(_ -> groups.values());
     }
 
-    /// Pages overlap by half, so that nothing is passed over when entries before it are deleted meanwhile. A broker
-    /// that knows no pages returns everything each time.
-    private static <T> CompletableFuture<Boolean> pages(
-            IntFunction<CompletableFuture<List<T>>> page, Consumer<T> each) {
-        var seen = new HashSet<T>();
-        int[] from = {0};
-        return Steps.until(() -> page.apply(from[0]).thenApply(entries -> {
-            entries.forEach(each);
-            from[0] += PAGE / 2;
-            return entries.size() == PAGE && seen.add(entries.getLast()) ? Optional.empty() : Optional.of(true);
+    private <T> CompletableFuture<SortedMap<String, T>> pages(
+            String broker, CatalogPages.Table table, Function<JsonValue, T> decode) {
+        var pages = new CatalogPages(table);
+        return Steps.until(() -> calls.leader(broker, table.code(), pages.nextRequest(), answer -> {
+            pages.add(answer);
+            return pages.isComplete() ? Optional.of(pages.entries(decode)) : Optional.empty();
         }));
     }
 

@@ -3,6 +3,7 @@ package io.trijet.tools.takeover;
 
 import io.trijet.environment.Address;
 import io.trijet.mirror.DeadLetterCopier;
+import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
@@ -31,7 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Reads the inventory from the brokers of an old cluster. `ours` are the broker names of the cluster that takes over,
@@ -40,8 +41,6 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     private static final String GROUP = "consumerGroup";
     /// Only Trijet's brokers have this statistic.
     private static final String UNDECIDED = "undecidedTransactions";
-
-    private static final int PAGE = 2_000;
 
     public InventoryReader {
         ours = Set.copyOf(ours);
@@ -152,12 +151,12 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
 
     /// Adds those whose queues are mapped to other brokers to `statics`.
     private SortedMap<String, JsonObject> allTopics(Address address, Set<String> statics) throws Failure {
-        return pages(address, RequestCode.GET_ALL_TOPIC_CONFIG, "topicSeq", "maxTopicNum", body -> {
-            body.object("topicQueueMappingDetailMap")
-                    .ifPresent(table ->
-                            table.members().forEach(member -> statics.add(JsonObject.asText("a topic", member.key()))));
-            return "topicConfigTable";
-        });
+        return pages(
+                address,
+                CatalogPages.Table.TOPICS,
+                body -> body.object("topicQueueMappingDetailMap")
+                        .ifPresent(table -> table.members()
+                                .forEach(member -> statics.add(JsonObject.asText("a topic", member.key())))));
     }
 
     private SortedMap<String, TopicConfig> withoutSystem(Address address, SortedMap<String, JsonObject> read)
@@ -175,12 +174,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     }
 
     private SortedMap<String, JsonObject> groups(Address address) throws Failure {
-        var groups = pages(
-                address,
-                RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
-                "groupSeq",
-                "maxGroupNum",
-                _ -> "subscriptionGroupTable");
+        var groups = pages(address, CatalogPages.Table.GROUPS, _ -> {});
         groups.keySet().removeIf(SystemNames::isGroup);
         return groups;
     }
@@ -200,23 +194,13 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return new HashSet<>(NameList.fromJson("topicList", list).names());
     }
 
-    /// Brokers of version 4 answer with all of them, whatever is asked for.
     private SortedMap<String, JsonObject> pages(
-            Address address, int code, String from, String max, Function<JsonObject, String> table) throws Failure {
-        var all = new TreeMap<String, JsonObject>();
-        int before = -1;
-        while (all.size() > before) {
-            before = all.size();
-            var fields = Fields.builder().add(from, before).add(max, PAGE).build();
-            var body = JsonObject.asObject("the answer", cluster.ask(address, code, fields));
-            var entries =
-                    body.object(table.apply(body)).map(JsonObject::members).orElse(List.of());
-            for (var entry : entries) {
-                var name = JsonObject.asText("a name", entry.key());
-                all.put(name, JsonObject.asObject(name, entry.value()));
-            }
-        }
-        return all;
+            Address address, CatalogPages.Table table, Consumer<JsonObject> eachBody) throws Failure {
+        var pages = new CatalogPages(table);
+        while (!pages.isComplete())
+            eachBody.accept(pages.add(
+                    cluster.answer(address, table.code(), pages.nextRequest().build())));
+        return pages.entries(entry -> JsonObject.asObject("an entry", entry));
     }
 
     private ConsumerInventory consumer(String group, SortedMap<String, Address> leaders) throws Failure {

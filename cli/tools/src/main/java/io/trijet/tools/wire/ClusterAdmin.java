@@ -3,6 +3,7 @@ package io.trijet.tools.wire;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
+import io.trijet.protocol.CatalogPages;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
@@ -10,16 +11,13 @@ import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumerConnections;
-import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.RequestModeSetting;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.json.Json;
@@ -49,8 +47,6 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final String TOPICS = "topicConfigList";
     private static final String GROUPS = "groupConfigList";
-    private static final int PAGE = 2_000;
-    private static final int MAX_PASSES = 5;
     private static final int MAX_PUT = 100;
     private static final Duration PUTS_WITHIN = Duration.ofMinutes(2);
 
@@ -122,11 +118,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// Those of each broker name, by name.
     public SortedMap<String, SortedMap<String, TopicConfig>> topicsByBroker() throws Failure {
-        return allPages(TopicConfig::name, (leaders, broker, from) -> {
-            var fields = of(broker).add("topicSeq", from).add("maxTopicNum", PAGE);
-            var page = ask(leaders, RequestCode.GET_ALL_TOPIC_CONFIG, fields.build(), TopicConfigs::fromJson);
-            return new Page<>(page.topics(), page.version());
-        });
+        return allPages(CatalogPages.Table.TOPICS, TopicConfig::fromJson);
     }
 
     /// Made, or changed to this, on one broker name: all or none.
@@ -255,12 +247,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// Those of each broker name, by name.
     public SortedMap<String, SortedMap<String, GroupConfig>> groupsByBroker() throws Failure {
-        return allPages(GroupConfig::name, (leaders, broker, from) -> {
-            var fields = of(broker).add("groupSeq", from).add("maxGroupNum", PAGE);
-            var page =
-                    ask(leaders, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, fields.build(), GroupConfigs::fromJson);
-            return new Page<>(page.groups(), page.version());
-        });
+        return allPages(CatalogPages.Table.GROUPS, GroupConfig::fromJson);
     }
 
     public void createGroup(GroupConfig group) throws Failure {
@@ -328,14 +315,6 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         ask(List.of(leader), RequestCode.UPDATE_CONSUMER_OFFSET, fields.build(), ignored -> "");
     }
 
-    /// Part of a list, and which state of the list it is from.
-    private record Page<T>(List<T> entries, DataVersion version) {}
-
-    /// Asks for the page of a broker name that begins with entry `from`.
-    private interface PageReader<T> {
-        Page<T> read(List<Address> leaders, String broker, int from) throws Failure;
-    }
-
     private static Fields.Builder of(String broker) {
         return Fields.builder().add("bname", broker);
     }
@@ -346,31 +325,18 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return List.copyOf(all.values());
     }
 
-    private <T> SortedMap<String, SortedMap<String, T>> allPages(Function<T, String> name, PageReader<T> reader)
-            throws Failure {
+    private <T> SortedMap<String, SortedMap<String, T>> allPages(
+            CatalogPages.Table table, Function<JsonValue, T> decode) throws Failure {
         var leaders = leaders();
         var addresses = List.copyOf(leaders.values());
         var all = new TreeMap<String, SortedMap<String, T>>();
-        for (var broker : leaders.keySet()) all.put(broker, allPages(name, reader, addresses, broker));
-        return all;
-    }
-
-    /// What is deleted between two pages moves the others, so that one is passed over: then all pages are read again,
-    /// and what any pass has seen counts.
-    private static <T> SortedMap<String, T> allPages(
-            Function<T, String> name, PageReader<T> reader, List<Address> leaders, String broker) throws Failure {
-        var all = new TreeMap<String, T>();
-        for (int pass = 0; pass < MAX_PASSES; pass++) {
-            var first = reader.read(leaders, broker, 0);
-            var page = first;
-            int seen = 0;
-            while (true) {
-                for (var entry : page.entries()) all.put(name.apply(entry), entry);
-                seen += page.entries().size();
-                if (page.entries().size() != PAGE) break;
-                page = reader.read(leaders, broker, seen);
+        for (var broker : leaders.keySet()) {
+            var pages = new CatalogPages(table);
+            while (!pages.isComplete()) {
+                var fields = pages.nextRequest().add("bname", broker).build();
+                pages.add(requests().success(addresses, table.code(), fields, Response.NO_BODY));
             }
-            if (page.version().equals(first.version())) break;
+            all.put(broker, pages.entries(decode));
         }
         return all;
     }

@@ -3,6 +3,7 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
@@ -73,8 +74,9 @@ final class ListingTest {
     }
 
     private Response reported(MemorySegment body) {
+        var total = Integer.toString(names.size());
         betweenPages.run();
-        return Response.ok(body);
+        return Response.ok(Fields.of("totalTopicNum", total, "totalGroupNum", total), body);
     }
 
     @Test

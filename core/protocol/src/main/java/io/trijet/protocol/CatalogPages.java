@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol;
+
+import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// One reading of all topics or all consumer groups of a broker, page by page. The caller sends `nextRequest` and
+/// passes the answer to `add`, until `isComplete`.
+///
+/// RocketMQ answers with the first page unless the request has the table's current version, and may shorten pages.
+/// Version 4 knows no pages. A deletion between two pages moves the other entries, so a table that has changed is read
+/// again, and what any pass has seen counts.
+public final class CatalogPages {
+    static final int PAGE = 2_000;
+    /// From then on it is enough to have seen as many entries as the table has.
+    static final int CAREFUL_PASSES = 5;
+
+    static final int MAX_PASSES = 50;
+
+    /// A table with its request code and the names of its fields.
+    public enum Table {
+        TOPICS(RequestCode.GET_ALL_TOPIC_CONFIG, "topicSeq", "maxTopicNum", "totalTopicNum", "topicConfigTable"),
+        GROUPS(
+                RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
+                "groupSeq",
+                "maxGroupNum",
+                "totalGroupNum",
+                "subscriptionGroupTable");
+
+        private final int code;
+        private final String from;
+        private final String max;
+        private final String total;
+        private final String entries;
+
+        Table(int code, String from, String max, String total, String entries) {
+            this.code = code;
+            this.from = from;
+            this.max = max;
+            this.total = total;
+            this.entries = entries;
+        }
+
+        public int code() {
+            return code;
+        }
+    }
+
+    private final Table table;
+    private final SortedMap<String, JsonValue> entries = new TreeMap<>();
+    private Optional<DataVersion> version = Optional.empty();
+    private int readCount;
+    private int passCount;
+    private boolean hasChanged;
+    private boolean isComplete;
+
+    public CatalogPages(Table table) {
+        this.table = table;
+    }
+
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    public Fields.Builder nextRequest() {
+        var fields = Fields.builder().add(table.from, readCount).add(table.max, PAGE);
+        version.ifPresent(known -> fields.add("dataVersion", Json.write(known.toJson())));
+        return fields;
+    }
+
+    /// Returns the answer's body. Throws `IllegalArgumentException` if the table never stays still long enough.
+    public JsonObject add(Frame answer) {
+        var body = answer.body().byteSize() == 0 ? JsonObject.builder().build() : Json.readObject(answer.body());
+        var page = body.object(table.entries).map(JsonObject::members).orElse(List.of());
+        for (var entry : page) entries.put(JsonObject.asText("a name", entry.key()), entry.value());
+        var reported = body.get("dataVersion").map(DataVersion::fromJson);
+        hasChanged |= readCount > 0 && !reported.equals(version);
+        version = reported;
+        readCount += page.size();
+        var total = answer.fields().get(table.total);
+        if (total == null) isComplete = true;
+        else if (page.isEmpty() || readCount >= Long.parseLong(total)) endPass(Long.parseLong(total));
+        return body;
+    }
+
+    private void endPass(long total) {
+        passCount++;
+        isComplete = !hasChanged || (passCount >= CAREFUL_PASSES && entries.size() >= total);
+        if (!isComplete && passCount == MAX_PASSES)
+            throw new IllegalArgumentException(
+                    "the list of " + total + " entries changed during each of " + MAX_PASSES + " readings; try again");
+        readCount = 0;
+        hasChanged = false;
+    }
+
+    /// By name.
+    public <T> SortedMap<String, T> entries(Function<JsonValue, T> decode) {
+        var decoded = new TreeMap<String, T>();
+        entries.forEach((name, entry) -> decoded.put(name, decode.apply(entry)));
+        return decoded;
+    }
+}
