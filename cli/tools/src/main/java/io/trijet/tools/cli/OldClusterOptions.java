@@ -45,7 +45,7 @@ final class OldClusterOptions extends CommandContext {
     /// Distinguishes this cluster's broker names from the old ones, which may be registered with the same name
     /// servers.
     InventoryReader reader() throws Failure {
-        return new InventoryReader(old(), own().ownLeaders().keySet());
+        return new InventoryReader(old(), own().ownBrokerNames());
     }
 
     /// The same where this cluster may not run yet.

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -110,6 +111,11 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
     /// The same without brokers of other clusters that only register with it.
     public SortedMap<String, Address> ownLeaders() throws Failure {
         return leaders(info().ownBrokers());
+    }
+
+    /// Its own broker names, also those that have no leader now.
+    public Set<String> ownBrokerNames() throws Failure {
+        return info().ownBrokers().stream().map(BrokerAddresses::brokerName).collect(Collectors.toSet());
     }
 
     private static SortedMap<String, Address> leaders(List<BrokerAddresses> brokers) {
