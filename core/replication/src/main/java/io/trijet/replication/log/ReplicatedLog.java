@@ -95,13 +95,7 @@ public final class ReplicatedLog {
         checkpoints = parts.checkpoints();
         state = new ReplicatedState(this, parts, store);
         commit = new GroupCommit(
-                log,
-                this::safeEnd,
-                lane,
-                environment.clock(),
-                config.pace().gather().toNanos(),
-                this::shipGathered,
-                this::fail);
+                log, lane, environment.clock(), config.pace().gather().toNanos(), this::shipGathered, this::fail);
         fsyncs = new FsyncTimer(environment.clock(), parts.sites()::fsynced);
         isAlone = parts.membership().others().isEmpty();
         history = new LeadershipHistory(environment.clock(), parts.membership().self());
@@ -221,7 +215,7 @@ public final class ReplicatedLog {
 
     /// The log grew: it is written, fsynced and shipped at the end of this pass.
     public void onAppended() {
-        commit.appended();
+        if (config.flush() == FlushMode.SYNC) commit.appended();
         if (isPassDue) return;
         isPassDue = true;
         lane.defer(this::endPass);
@@ -270,6 +264,7 @@ public final class ReplicatedLog {
         if (end <= safeEnd || isFrozen || !state.isHere() || !trouble.isEmpty()) return;
         assert end <= log.writtenEnd() : "safe end " + end + " past written end " + log.writtenEnd();
         safeEnd = end;
+        commit.safe(end);
         history.safe();
         listener().safe(end);
     }

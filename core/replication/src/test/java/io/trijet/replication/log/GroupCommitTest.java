@@ -38,13 +38,11 @@ final class GroupCommitTest {
         var context = new StorageContext(node.disk().directory("g"), node.lane("g"), environment.clock(), node.meter());
         CommitLog.format(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE);
         log = CommitLog.open(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE, DamagePolicy.REFUSE);
-        commit = new GroupCommit(
-                log, log::persistedEnd, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add);
+        commit = new GroupCommit(log, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add);
     }
 
     private void gatherFor(Duration time) {
-        commit = new GroupCommit(
-                log, log::persistedEnd, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add);
+        commit = new GroupCommit(log, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add);
     }
 
     private void write(int bytes) {
@@ -58,12 +56,6 @@ final class GroupCommitTest {
                 throw new UncheckedIOException(e);
             }
         });
-    }
-
-    /// Small appends of as many clients, in one pass.
-    private void appendOf(int writerCount) {
-        for (int i = 0; i < writerCount; i++) commit.appended();
-        write(64);
     }
 
     private long fsyncs() {
@@ -141,53 +133,34 @@ final class GroupCommitTest {
         assertThat(fsyncs()).isEqualTo(3);
     }
 
+    /// A burst of small appends that takes longer than the longest wait to become safe.
+    private void slowBurst() {
+        for (int i = 0; i < BurstRule.FROM_WRITERS; i++) commit.appended();
+        write(64);
+        world.runFor(10 * GATHER_NANOS);
+        commit.safe(log.end());
+    }
+
     @Test
-    void the_first_of_many_writers_waits_until_the_others_have_come() {
-        gatherFor(Duration.ofHours(1));
-        appendOf(GroupCommit.GATHER_FROM_WRITERS);
-        settle();
+    void the_first_of_a_burst_is_put_off_until_the_rest_has_come() {
+        slowBurst();
         long first = log.end();
-        for (int i = 1; i < GroupCommit.GATHER_FROM_WRITERS; i++) appendOf(1);
+        commit.appended();
+        write(64);
+        assertThat(commit.isPutOff(first)).isTrue();
+        for (int i = 1; i < BurstRule.FROM_WRITERS; i++) commit.appended();
+        write(64);
+        assertThat(commit.isPutOff(first)).isFalse();
+    }
+
+    @Test
+    void the_first_of_a_burst_is_fsynced_if_nobody_follows() {
+        slowBurst();
+        commit.appended();
+        write(64);
         settle();
-        assertThat(log.persistedEnd()).isEqualTo(first);
-        appendOf(1);
-        settle();
+        assertThat(gathered).isEqualTo(1);
         assertThat(log.persistedEnd()).isEqualTo(log.end());
-        assertThat(fsyncs()).isEqualTo(2);
-    }
-
-    @Test
-    void a_few_writers_do_not_wait_for_each_other() {
-        gatherFor(Duration.ofHours(1));
-        appendOf(GroupCommit.GATHER_FROM_WRITERS - 1);
-        settle();
-        appendOf(1);
-        settle();
-        assertThat(log.persistedEnd()).isEqualTo(log.end());
-    }
-
-    @Test
-    void writers_whose_fsync_is_under_way_are_counted() {
-        gatherFor(Duration.ofHours(1));
-        appendOf(GroupCommit.GATHER_FROM_WRITERS / 2);
-        appendOf(GroupCommit.GATHER_FROM_WRITERS / 2);
-        settle();
-        long both = log.end();
-        appendOf(1);
-        settle();
-        assertThat(log.persistedEnd()).isEqualTo(both);
-    }
-
-    @Test
-    void writers_that_have_left_are_soon_not_waited_for() {
-        appendOf(10_000);
-        settle();
-        for (int i = 0; i < 25; i++) {
-            appendOf(1);
-            settle();
-            assertThat(log.persistedEnd()).isEqualTo(log.end());
-        }
-        assertThat(gathered).isBetween(1, 24);
     }
 
     @Test
