@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
+import io.trijet.api.answer.ReplicationReport;
 import io.trijet.broker.BrokerNode;
 import io.trijet.config.ServerConfig;
 import io.trijet.entrance.grpc.GrpcLimits;
@@ -57,7 +58,7 @@ final class GrpcEntrance {
 
     /// Why the node is not ready yet, although it serves the clients that come.
     Optional<String> preparing() {
-        return port.filter(open -> !open.isPrepared()).map(_ -> "TLS for version 5 clients is being prepared: wait");
+        return port.filter(open -> !open.isPrepared()).map(_ -> ReplicationReport.PREPARING);
     }
 
     /// Where it listens from now on. The usual port may be another program's: then the node does without.

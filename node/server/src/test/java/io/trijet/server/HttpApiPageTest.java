@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -89,6 +90,11 @@ final class HttpApiPageTest {
                 var node = Node.open(config, disk, _ -> {});
                 var client = new ApiClient(false, patience, ApiAccess.of(Optional::empty))) {
             node.serve();
+            var ready = URI.create("http://" + config.listening().http() + "/health/ready");
+            Awaitility.await()
+                    .atMost(patience)
+                    .ignoreExceptions()
+                    .until(() -> client.get(ready, patience).json().isObject());
             var sections = SECTION.matcher(Files.readString(PAGE));
             int compared = 0;
             for (; sections.find(); compared++) {

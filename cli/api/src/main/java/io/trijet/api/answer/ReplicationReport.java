@@ -24,6 +24,9 @@ public record ReplicationReport(
         int newestFeatureLevel,
         @JsonProperty("groups") List<ShardReport> shards,
         Optional<ZoneReport> zones) {
+    /// The reason in `unready` of a node that serves, and is ready in a moment without anybody's doing.
+    public static final String PREPARING = "TLS for version 5 clients is being prepared: wait";
+
     /// Nodes of version 0.1.0 do not report their feature levels: they support only the first.
     public ReplicationReport {
         featureLevel = Math.max(1, featureLevel);

@@ -10,11 +10,13 @@ public final class SettledRule {
     private SettledRule() {}
 
     /// True if every shard has one leader that all nodes know, all replicas are in sync, and no node rejects
-    /// clients, as one does briefly after it has regained a majority.
+    /// clients, as one does briefly after it has regained a majority, or is otherwise not ready for them.
     public static boolean isSettled(List<ReplicationReport> accounts) {
         return !accounts.isEmpty()
                 && !accounts.getFirst().shards().isEmpty()
-                && accounts.stream().noneMatch(account -> account.doors().equals("shut"))
+                && accounts.stream()
+                        .noneMatch(account -> account.doors().equals("shut")
+                                || !account.unready().isEmpty())
                 && accounts.getFirst().shards().stream().allMatch(shard -> isSettled(shard.brokerName(), accounts));
     }
 

@@ -35,6 +35,14 @@ final class SettledRuleTest {
     }
 
     @Test
+    void a_node_that_is_in_sync_but_not_ready_is_waited_for() {
+        var preparing = ReplicationReport.of(JsonMapper.shared().readTree("""
+                {"doors":"open","unready":["wait"],"groups":[{"group":"broker-a","role":"follower","leader":"n0"}]}"""));
+        assertThat(SettledRule.isSettled(List.of(account("leader", "n0", true), preparing)))
+                .isFalse();
+    }
+
+    @Test
     void while_a_node_rejects_clients_it_is_not_at_rest() {
         var leader = account("leader", "n0", true);
         assertThat(SettledRule.isSettled(List.of(leader, account("shut", "follower", "n0", true))))

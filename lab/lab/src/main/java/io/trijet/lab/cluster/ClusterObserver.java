@@ -114,8 +114,7 @@ public final class ClusterObserver {
     /// Waits until somebody leads, and names it. Nodes that elect take as long as they need while they move.
     public NodePlan awaitLeader(Patience patience) throws ClusterException, InterruptedException {
         var plan = look().plan();
-        if (plan.mode().electsLeaders())
-            supervisor.starts(patience).until(plan.nodes(), () -> !look().isStarting(lastLeader));
+        if (plan.mode().electsLeaders()) supervisor.starts(patience).until(plan.nodes(), this::isUp);
         return firstLeaderWithin(LEADS_WITHIN)
                 .orElseThrow(() -> new ClusterException(
                         "no leader after " + LEADS_WITHIN.toSeconds() + " s",
@@ -147,12 +146,17 @@ public final class ClusterObserver {
     /// purpose is not waited for.
     void awaitStart() throws InterruptedException {
         var patience = new Patience(Optional.of(STANDSTILL), _ -> {});
-        supervisor.starts(patience).until(supervisor.running(), () -> !look().isStarting(lastLeader));
+        supervisor.starts(patience).until(supervisor.running(), this::isUp);
     }
 
     /// Where the nodes elect, an election that is going on is awaited: the answer is what it came to.
     ClusterView awaitElected() throws InterruptedException {
         return Polling.ask(SETTLES_WITHIN, POLL, this::requireStarted, view -> !isElecting(view));
+    }
+
+    private boolean isUp() throws InterruptedException {
+        var view = look();
+        return !view.isStarting(lastLeader) && !view.isPreparing();
     }
 
     private static boolean isElecting(ClusterView view) {

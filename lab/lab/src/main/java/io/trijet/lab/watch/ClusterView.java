@@ -96,9 +96,14 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                                 .isPresent());
     }
 
-    /// True if every shard is settled.
+    /// True if every shard is settled, and no node is still preparing for its clients.
     public boolean isSettled() {
-        return brokerNames().stream().allMatch(this::isSettled);
+        return !isPreparing() && brokerNames().stream().allMatch(this::isSettled);
+    }
+
+    public boolean isPreparing() {
+        return reported().values().stream()
+                .anyMatch(account -> account.unready().contains(ReplicationReport.PREPARING));
     }
 
     /// Every shard has a leader.
