@@ -46,7 +46,9 @@ final class MemberConnection extends ByteToMessageDecoder {
 
     private static final int MIN_READ_BYTES = 1 << 11;
     /// A whole append usually fits, and is then not copied to join its parts.
-    private static final int MAX_READ_BYTES = 1 << 20;
+    private static final int MAX_READ_BYTES = 1 << 19;
+
+    private static final int READS_PER_PASS = 8;
 
     private final HandshakeSide side;
     private final MemberLimits limits;
@@ -80,7 +82,8 @@ final class MemberConnection extends ByteToMessageDecoder {
                 .config()
                 .setAllocator(PooledByteBufAllocator.DEFAULT)
                 .setRecvByteBufAllocator(
-                        new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES));
+                        new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
+                                .maxMessagesPerRead(READS_PER_PASS));
     }
 
     @Override
