@@ -182,8 +182,9 @@ final class Scrubber {
             return REST_NANOS;
         }
         walking.takeFound().forEach(found);
+        long paced = isUrgent ? HURRY_NANOS : pacedNanos(now, STEP_BYTES);
         if (isOver(walking)) end(now);
-        return pause(now, isUrgent ? HURRY_NANOS : pacedNanos(now, STEP_BYTES));
+        return pause(now, paced);
     }
 
     private long pacedNanos(long now, long bytes) {
