@@ -2,24 +2,46 @@
 package io.trijet.runtime;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /// Ports for the servers of a test. Not from the range from which the system takes those of outgoing connections, or
 /// one of these might have the port before the server does.
 public final class FreePort {
     private static final int FIRST = 10_000, END = 32_768;
     private static final Set<Integer> given = ConcurrentHashMap.newKeySet();
+    private static @Nullable FileChannel claims;
 
     private FreePort() {}
 
     public static int next() {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, END);
-            if (isFree(port) && given.add(port)) return port;
+            if (given.add(port) && claim(port) && isFree(port)) return port;
+        }
+    }
+
+    /// Test processes run side by side. Each keeps a lock on the port's byte of one file until it ends.
+    private static synchronized boolean claim(int port) {
+        try {
+            if (claims == null) {
+                var name = "trijet-test-ports-" + System.getProperty("user.name");
+                claims = FileChannel.open(
+                        Path.of(System.getProperty("java.io.tmpdir"), name),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
+            }
+            return claims.tryLock(port, 1, false) != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

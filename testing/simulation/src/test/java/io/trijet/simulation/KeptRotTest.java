@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Few seeds damage kept files, because they need a topic that is kept longer. This test picks such seeds, and runs
-/// them with damage and power cuts only.
+/// them with damage and power cuts only, until enough files were repaired: about one seed in six repairs any.
 final class KeptRotTest {
-    private static final int MAX_RUNS = 8;
+    private static final int MAX_RUNS = 60;
     private static final int WANTED_REPAIRS = 4;
 
     private static RunOptions options(ReplicationMode mode) {
