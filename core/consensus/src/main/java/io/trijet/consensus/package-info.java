@@ -9,6 +9,10 @@
 ///
 /// The driver (`replication.mode.RaftDriver`) replicates and repairs logs, sends heartbeats, and decides which members
 /// count toward a quorum: a voter whose disk may have lost data does not.
+///
+/// The scripts in `src/test/resources/interactions` replay figure 8 of the Raft paper, stale acknowledgements and
+/// one-way partitions. In other modules, `RaftTest`, `RaftFaultsTest`, `SnapshotInstallTest` and `ElectedTest` cover
+/// divergent logs, paused leaders, clock drift, snapshots and rolling restarts.
 @NullMarked
 package io.trijet.consensus;
 

@@ -6,8 +6,7 @@ import java.time.Duration;
 /// Settings of the scrubber, which rereads the log and the kept files in the background to find bit rot before a
 /// consumer needs the data.
 ///
-/// - `bytesPerSecond`: the maximum rate for all of a node together; 0 disables scrubbing. Damage that a reader found is
-/// still
+/// - `bytesPerSecond`: the maximum rate of the whole node; 0 disables scrubbing. Damage that a reader found is still
 ///   checked.
 /// - `passEvery`: pause after a complete pass.
 public record ScrubConfig(long bytesPerSecond, Duration passEvery) {

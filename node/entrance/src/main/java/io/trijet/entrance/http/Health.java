@@ -12,10 +12,9 @@ import java.util.stream.Stream;
 
 /// The health of a node, as reported by `/health/ready`, `trijet status`, the console and the metrics.
 ///
-/// `reasons` say why clients should not be sent here; empty if the node is ready. `rejections` list what it rejects
-/// even
-/// so, such as sends when its disk is full. `troubles` say why it does not count as a replica of a shard. `warnings`
-/// also need an operator's attention, but do not affect clients.
+/// `reasons` say why clients should not be sent here; empty if the node is ready. `refusals` list what it rejects
+/// even so, such as sends when its disk is full. `troubles` say why it does not count as a replica of a shard.
+/// `warnings` also need an operator's attention, but do not affect clients.
 public record Health(List<String> reasons, List<String> refusals, List<String> troubles, List<String> warnings) {
     public Health {
         reasons = List.copyOf(reasons);
