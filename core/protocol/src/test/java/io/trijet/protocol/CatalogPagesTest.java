@@ -23,7 +23,7 @@ final class CatalogPagesTest {
     private long version;
     private Runnable betweenPages = () -> {};
 
-    private enum Broker {
+    enum Broker {
         TRIJET,
         /// Starts over unless the request has its version, and makes pages shorter.
         ROCKETMQ_5,
