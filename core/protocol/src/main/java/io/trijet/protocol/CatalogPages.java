@@ -77,7 +77,7 @@ public final class CatalogPages {
 
     /// Returns the answer's body. Throws `IllegalArgumentException` if the table never stays still long enough.
     public JsonObject add(Frame answer) {
-        var body = answer.body().byteSize() == 0 ? JsonObject.builder().build() : Json.readObject(answer.body());
+        var body = Json.readObject(answer.body());
         var page = body.object(table.entries).map(JsonObject::members).orElse(List.of());
         for (var entry : page) entries.put(JsonObject.asText("a name", entry.key()), entry.value());
         var reported = body.get("dataVersion").map(DataVersion::fromJson);

@@ -8,6 +8,7 @@ import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.name.Language;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,6 +73,14 @@ final class CatalogPagesTest {
             names.remove("topic-0");
         };
         assertThat(read(broker).containsAll(names)).isTrue();
+    }
+
+    @Test
+    void an_answer_without_a_body_is_no_empty_table() {
+        var none = new Frame(
+                HeaderEncoding.JSON, 0, Language.JAVA, FrameCodec.VERSION, 0, 0, null, Fields.NONE, Response.NO_BODY);
+        assertThatThrownBy(() -> new CatalogPages(CatalogPages.Table.TOPICS).add(none))
+                .isInstanceOf(MalformedJsonException.class);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.QueueCounts;
@@ -49,7 +50,9 @@ final class BrokerWatchTest {
             case RequestCode.GET_CONSUME_STATS -> Response.ok(new ConsumeStats(new TreeMap<>(), 0).encode());
             case RequestCode.GET_MAX_OFFSET -> Response.ok(Fields.of("offset", "0"));
             case RequestCode.GET_BROKER_RUNTIME_INFO -> Response.ok(new KvTable(Map.of()).encode());
-            case RequestCode.GET_BROKER_CONFIG, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> Response.ok();
+            case RequestCode.GET_BROKER_CONFIG -> Response.ok();
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+                Response.ok(new GroupConfigs(List.of(), new DataVersion(0, 0, 0)).encode());
             case RequestCode.GET_ROUTEINFO_BY_TOPIC -> {
                 var queues = new QueueCounts(BROKER, 4, 4, permission, 0);
                 yield Response.ok(new TopicRoute(List.of(), List.of(queues), Optional.empty()).encode());

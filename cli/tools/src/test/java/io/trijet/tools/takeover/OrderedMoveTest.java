@@ -11,6 +11,7 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicConfig;
@@ -65,7 +66,8 @@ final class OrderedMoveTest {
             case RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_BROKER ->
                 Response.ok(NameList.topics(List.of()).encode());
             case RequestCode.GET_ALL_TOPIC_CONFIG -> topic(there);
-            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> Response.ok();
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+                Response.ok(new GroupConfigs(List.of(), new DataVersion(0, 0, 0)).encode());
             case RequestCode.GET_ROUTEINFO_BY_TOPIC ->
                 Response.ok(new TopicRoute(List.of(), queues(), values.reported("T")).encode());
             case RequestCode.UPDATE_AND_CREATE_TOPIC -> {
