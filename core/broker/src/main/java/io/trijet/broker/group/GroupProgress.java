@@ -39,6 +39,7 @@ public final class GroupProgress implements Feature {
             SharedMemberships memberships,
             StateMachine machine,
             BrokerTopics topics,
+            SubscriptionGroups groups,
             ConsumeQueues queues,
             StoreTimes times,
             TrafficStatistics statistics) {}

@@ -2,6 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.ConsumeStats.ShownRetries;
 import io.trijet.protocol.body.ConsumeTimes;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicConfig;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Computes the progress of consumer groups in the queues of one shard, in messages and in time. Owned by the shard's
 /// lane; read-only.
@@ -46,17 +48,21 @@ final class ProgressReader {
     /// The group's progress in these topics. One that a running group no longer subscribes to does not count:
     /// nobody will ever consume the rest.
     ConsumeStats progress(String group, Collection<String> names) throws IOException {
-        var subscribed = sources.memberships().subscriptions(group).keySet();
         var table = new TreeMap<MessageQueue, ConsumeStats.Progress>();
         double tps = 0;
         for (var name : names) {
-            var topic = sources.topics().find(name);
-            boolean isRetry = name.equals(Names.retryTopic(group));
-            if (topic == null || !(subscribed.isEmpty() || subscribed.contains(name) || isRetry)) continue;
+            var topic = counted(group, name);
+            if (topic == null) continue;
             addProgress(group, topic, table);
             tps += sources.statistics().gotPerSecond(group, name);
         }
         return new ConsumeStats(table, tps);
+    }
+
+    private @Nullable TopicConfig counted(String group, String name) {
+        var subscribed = sources.memberships().subscriptions(group).keySet();
+        boolean counts = subscribed.isEmpty() || subscribed.contains(name) || name.equals(Names.retryTopic(group));
+        return counts ? sources.topics().find(name) : null;
     }
 
     private void addProgress(String group, TopicConfig topic, SortedMap<MessageQueue, ConsumeStats.Progress> table)
@@ -76,8 +82,37 @@ final class ProgressReader {
                             consumed,
                             lastTimestamp,
                             popped.oldestOffset(consumed),
-                            popped.retriedCount()));
+                            popped.retriedCount(),
+                            shownRetries(group, queue)));
         }
+    }
+
+    /// A retried message of an ordered group is shown in its queue, because it blocks those behind it.
+    private ShownRetries shownRetries(String group, QueueKey queue) {
+        var retryTopic = sources.topics().find(Names.retryTopic(group));
+        if (retryTopic == null || retryTopic.readQueues() == 0) return ShownRetries.NONE;
+        boolean receives = queue.topic().equals(retryTopic.name()) && queue.queueId() == 0;
+        var shown =
+                receives ? new ShownRetries(0, overtakenInTopics(group)) : new ShownRetries(overtaken(group, queue), 0);
+        return shown.equals(ShownRetries.NONE) || sources.groups().config(group).orderly() ? ShownRetries.NONE : shown;
+    }
+
+    /// The retried messages of a topic's queue, if the group has finished a message behind the oldest unacknowledged
+    /// one. Otherwise its offset is an exact position, and a queue in which everything fails keeps its lag.
+    private long overtaken(String group, QueueKey queue) {
+        var popped = sources.machine().state().deliveries(group, queue);
+        if (popped.retriedCount() == 0 || Names.isRetryTopic(queue.topic())) return 0;
+        long next = consumed(group, queue);
+        return next - popped.oldestOffset(next) > popped.messageCount() ? popped.retriedCount() : 0;
+    }
+
+    private long overtakenInTopics(String group) {
+        long count = 0;
+        for (var queue : sources.machine().state().deliveriesOf(group).keySet()) {
+            var topic = counted(group, queue.topic());
+            if (topic != null && queue.queueId() < topic.readQueues()) count += overtaken(group, queue);
+        }
+        return count;
     }
 
     /// A group that never consumed the queue has all of it before it.

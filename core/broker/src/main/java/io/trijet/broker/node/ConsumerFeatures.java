@@ -49,7 +49,7 @@ final class ConsumerFeatures {
                 new RegistrationBarrier(context, memberships, node.requests().parked());
         var features = new ArrayList<Feature>();
         if (context.isFirst()) features.addAll(ofMembers(services, groups, deletions, peers));
-        features.add(groupProgress(services, offsets));
+        features.add(groupProgress(services, groups, offsets));
         var starts = groupStarts(services);
         var stale = new StaleOffsets(
                 services.replication(),
@@ -128,7 +128,8 @@ final class ConsumerFeatures {
                         services.node().requests().router()));
     }
 
-    private static GroupProgress groupProgress(ShardServices services, ConsumerOffsets offsets) {
+    private static GroupProgress groupProgress(
+            ShardServices services, SubscriptionGroups groups, ConsumerOffsets offsets) {
         return new GroupProgress(
                 services.context(),
                 services.node().routes().addresses(),
@@ -137,6 +138,7 @@ final class ConsumerFeatures {
                         services.node().clients().memberships(),
                         services.state().machine(),
                         services.state().topics(),
+                        groups,
                         services.storage().queues(),
                         services.storage().times(),
                         services.traffic().statistics()),

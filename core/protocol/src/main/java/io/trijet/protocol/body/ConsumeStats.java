@@ -11,17 +11,19 @@ import java.util.TreeMap;
 public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double consumeTps) implements JsonBody {
     /// Progress in one queue. `lastTimestamp` is the store time of the message before `consumerOffset`.
     ///
-    /// The last two are Trijet's, for groups that pop, which acknowledge in any order: the offset of the oldest
-    /// message that is not consumed, and how many of those in flight were popped more than once.
+    /// The last three are Trijet's, for groups that pop, which acknowledge in any order: the offset of the oldest
+    /// message that is not consumed, how many of those in flight were popped more than once, and where RocketMQ's
+    /// tools see those.
     public record Progress(
             long brokerOffset,
             long consumerOffset,
             long pullOffset,
             long lastTimestamp,
             long oldestOffset,
-            long retried) {
+            long retried,
+            ShownRetries shown) {
         public Progress(long brokerOffset, long consumerOffset, long pullOffset, long lastTimestamp) {
-            this(brokerOffset, consumerOffset, pullOffset, lastTimestamp, consumerOffset, 0);
+            this(brokerOffset, consumerOffset, pullOffset, lastTimestamp, consumerOffset, 0, ShownRetries.NONE);
         }
 
         /// Messages that consumers have got and not finished.
@@ -31,14 +33,24 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
 
         private JsonObject toJson() {
             var object = JsonObject.builder()
-                    .put("brokerOffset", brokerOffset)
-                    .put("consumerOffset", consumerOffset)
+                    .put("brokerOffset", brokerOffset + shown.fromTopics)
+                    .put("consumerOffset", consumerOffset + shown.inRetryTopic)
                     .put("lastTimestamp", lastTimestamp)
                     .put("pullOffset", pullOffset);
-            if (oldestOffset != consumerOffset) object.put("oldestOffset", oldestOffset);
+            if (oldestOffset != consumerOffset + shown.inRetryTopic) object.put("oldestOffset", oldestOffset);
             if (retried > 0) object.put("retried", retried);
+            if (shown.inRetryTopic > 0) object.put("inRetryTopic", shown.inRetryTopic);
+            if (shown.fromTopics > 0) object.put("fromTopics", shown.fromTopics);
             return object.build();
         }
+    }
+
+    /// RocketMQ moves a failed message to a retry topic, and its tools take every message below `consumerOffset` for
+    /// consumed. Trijet retries a popped message in its own queue, and shows it to them as if it had been moved:
+    /// `inRetryTopic` raises the offset of a topic's queue, and `fromTopics` the end of the retry topic's queue.
+    /// Only the JSON has the raised values.
+    public record ShownRetries(long inRetryTopic, long fromTopics) {
+        public static final ShownRetries NONE = new ShownRetries(0, 0);
     }
 
     public ConsumeStats {
@@ -54,13 +66,15 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
     private static Progress readProgress(JsonValue value) {
         var object = JsonObject.asObject("offsetTable", value);
         long consumed = object.number("consumerOffset", 0);
+        var shown = new ShownRetries(object.number("inRetryTopic", 0), object.number("fromTopics", 0));
         return new Progress(
-                object.number("brokerOffset", 0),
-                consumed,
+                object.number("brokerOffset", 0) - shown.fromTopics,
+                consumed - shown.inRetryTopic,
                 object.number("pullOffset", 0),
                 object.number("lastTimestamp", 0),
                 object.number("oldestOffset", consumed),
-                object.number("retried", 0));
+                object.number("retried", 0),
+                shown);
     }
 
     @Override
