@@ -161,7 +161,10 @@ public final class Fields {
 
     /// Collects fields in order.
     public static final class Builder {
-        private final ByteSink block = new ByteSink(160);
+        /// Enough for the response to a send.
+        private static final int FIRST_BYTES = 224;
+
+        private final ByteSink block = new ByteSink(FIRST_BYTES);
 
         public Builder add(String name, String value) {
             addName(name);

@@ -6,9 +6,11 @@ import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +30,8 @@ public final class RetentionAgreement {
     public static final String NODES_DIFFER = "nodes differ in ";
 
     private final SortedMap<NodeId, NodeValues> nodes;
+    /// Computed once, because the log's indexes ask after every commit.
+    private final Map<ComparedSetting, Long> largestKnown = new EnumMap<>(ComparedSetting.class);
 
     /// The values in effect on one node. What is not known is missing.
     record NodeValues(Map<ComparedSetting, Long> values, Optional<String> archive) {}
@@ -35,6 +39,8 @@ public final class RetentionAgreement {
     /// `nodes` includes this node, whose values are all known.
     RetentionAgreement(SortedMap<NodeId, NodeValues> nodes) {
         this.nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        for (var node : nodes.values())
+            node.values.forEach((setting, value) -> largestKnown.merge(setting, value, Math::max));
     }
 
     /// The cluster's value: the largest of any node, or `UNLIMITED`.
@@ -43,7 +49,7 @@ public final class RetentionAgreement {
     }
 
     public long largestKnown(ComparedSetting setting) {
-        return known(setting).max().orElseThrow();
+        return Objects.requireNonNull(largestKnown.get(setting));
     }
 
     public long smallestKnown(ComparedSetting setting) {
