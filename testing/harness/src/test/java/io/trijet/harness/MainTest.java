@@ -18,6 +18,7 @@ final class MainTest {
                 "bench --help",
                 "bench consume --help",
                 "bench capacity --help",
+                "bench turns --help",
                 "chaos --help",
                 "failover --help",
                 "bug --help"

@@ -38,7 +38,19 @@ record BenchTarget(
     /// A cluster of node processes for one benchmark.
     static BenchTarget start(ClusterShape shape, Path below, ClusterSecurity security)
             throws Failure, InterruptedException {
-        var cluster = TemporaryCluster.start(shape, below, "trijet-bench-", security.settings());
+        return start(shape, below, security, security.settings());
+    }
+
+    /// The same without users or TLS, and with these configuration keys.
+    static BenchTarget start(ClusterShape shape, Path below, Map<String, String> settings)
+            throws Failure, InterruptedException {
+        return start(shape, below, ClusterSecurity.NONE, settings);
+    }
+
+    private static BenchTarget start(
+            ClusterShape shape, Path below, ClusterSecurity security, Map<String, String> settings)
+            throws Failure, InterruptedException {
+        var cluster = TemporaryCluster.start(shape, below, "trijet-bench-", settings);
         var brokers = new TreeMap<String, Long>();
         for (var node : cluster.plan().nodes())
             brokers.put(node.name(), cluster.process(node).pid());
@@ -98,6 +110,18 @@ record BenchTarget(
         } catch (IOException e) {
             return ", data on an unknown file system";
         }
+    }
+
+    /// A cluster that has lost a replica still acknowledges, and would look cheaper than it is.
+    void requireAlive() throws Failure {
+        for (var broker : brokers.entrySet())
+            if (ProcessHandle.of(broker.getValue())
+                    .filter(ProcessHandle::isAlive)
+                    .isEmpty())
+                throw new Failure(
+                        ExitCode.UNREACHABLE,
+                        broker.getKey() + " exited during the measurement (" + description + ")",
+                        "check that the machine has enough memory and disk space for all clusters");
     }
 
     /// For official clients of version 5.

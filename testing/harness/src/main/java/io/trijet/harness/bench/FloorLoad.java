@@ -17,50 +17,47 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Runs a `FloorServer` as a process, and sends it the bodies of a plan over one connection, from threads that each
-/// wait for their acknowledgement as the official client's do. Thread-safe.
+/// Runs a `FloorServer` as a process, and sends it the bodies of a plan over one connection per log, from threads
+/// that each wait for their acknowledgement as the official client's do. Thread-safe.
 final class FloorLoad implements Load {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(200);
 
-    /// A send that is acknowledged once the server has stored `endBytes`.
-    private record Pending(long endBytes, CompletableFuture<Boolean> isStored) {}
-
     private final Path directory;
     private final BackgroundCommand server;
     private final CleanUp removal;
-    private final SocketChannel channel;
-    private final ConcurrentLinkedQueue<Pending> pending = new ConcurrentLinkedQueue<>();
-    private long sentBytes;
+    private final List<FloorConnection> logs;
 
-    private FloorLoad(Path directory, BackgroundCommand server, CleanUp removal, SocketChannel channel) {
+    private FloorLoad(Path directory, BackgroundCommand server, CleanUp removal, List<FloorConnection> logs) {
         this.directory = directory;
         this.server = server;
         this.removal = removal;
-        this.channel = channel;
-        Thread.ofPlatform().name("floor-responses").daemon().start(this::receive);
+        this.logs = List.copyOf(logs);
     }
 
-    static FloorLoad start(Path below) throws ClusterException {
+    static FloorLoad start(Path below, int logCount) throws ClusterException {
         var directory = TemporaryCluster.place(below, "trijet-floor-");
         TemporaryCluster.create(directory);
         var removal = CleanUp.of("remove-floor", () -> remove(directory));
         try (var listener = FloorServer.listen()) {
-            var server = BackgroundCommand.start(
-                    directory.resolve("log"), command(listener.socket().getLocalPort(), directory));
-            return new FloorLoad(
-                    directory, server, removal, accept(listener, server.process(), directory.resolve("log")));
+            var output = directory.resolve("log");
+            var server =
+                    BackgroundCommand.start(output, command(listener.socket().getLocalPort(), directory, logCount));
+            var logs = new ArrayList<FloorConnection>();
+            while (logs.size() < logCount) logs.add(new FloorConnection(accept(listener, server.process(), output)));
+            return new FloorLoad(directory, server, removal, logs);
         } catch (IOException e) {
             removal.close();
             throw new ClusterException(
-                    "the floor program did not start: " + e.getMessage(), "it needs 96 MiB in " + below, e);
+                    "the floor program did not start: " + e.getMessage(),
+                    "it needs " + logCount * FloorServer.MEBIBYTES_PER_LOG + " MiB in " + below,
+                    e);
         }
     }
 
@@ -78,22 +75,25 @@ final class FloorLoad implements Load {
         throw new IOException(Files.readString(log).lines().findFirst().orElse("it did not connect"));
     }
 
-    private static List<String> command(int port, Path directory) {
+    private static List<String> command(int port, Path directory, int logCount) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx32m",
+                "-XX:MaxDirectMemorySize=128m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 FloorServer.class.getName(),
                 Integer.toString(port),
-                directory.toString());
+                directory.toString(),
+                Integer.toString(logCount));
     }
 
     /// The server, to be measured. This load ends it.
     BenchTarget target() {
         var brokers = Map.of("floor", server.process().pid());
+        var description = logs.size() == 1 ? "floor" : "floor with " + logs.size() + " logs";
         return new BenchTarget(
-                "", "", brokers, "floor", LoadUser.ITSELF, Optional.empty(), Optional.of(directory), () -> {});
+                "", "", brokers, description, LoadUser.ITSELF, Optional.empty(), Optional.of(directory), () -> {});
     }
 
     @Override
@@ -106,38 +106,12 @@ final class FloorLoad implements Load {
         var bodies = new byte[plan.batch() * plan.bodyBytes()];
         ThreadLocalRandom.current().nextBytes(bodies);
         LoadThreads.sendAll(plan, (_, count, startNanos) -> {
-            boolean isStored =
-                    send(ByteBuffer.wrap(bodies, 0, count * plan.bodyBytes())).join();
+            var log = logs.get(ThreadLocalRandom.current().nextInt(logs.size()));
+            boolean isStored = log.send(ByteBuffer.wrap(bodies, 0, count * plan.bodyBytes()))
+                    .join();
             if (!isStored) tally.error("the floor program has ended");
             tally.add(isStored ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN, count, System.nanoTime() - startNanos);
         });
-    }
-
-    private synchronized CompletableFuture<Boolean> send(ByteBuffer bodies) {
-        sentBytes += bodies.remaining();
-        var send = new Pending(sentBytes, new CompletableFuture<>());
-        pending.add(send);
-        try {
-            FloorServer.writeAll(channel, bodies);
-        } catch (IOException _) {
-            send.isStored.complete(false);
-        }
-        return send.isStored;
-    }
-
-    /// After the connection is closed, sends that are not pending yet fail when they write.
-    private void receive() {
-        var count = ByteBuffer.allocate(Long.BYTES);
-        try (channel) {
-            while (true) acknowledge(FloorServer.readCount(channel, count));
-        } catch (IOException _) {
-            pending.forEach(send -> send.isStored.complete(false));
-        }
-    }
-
-    private void acknowledge(long storedBytes) {
-        for (var next = pending.peek(); next != null && next.endBytes <= storedBytes; next = pending.peek())
-            pending.remove().isStored.complete(true);
     }
 
     @Override

@@ -21,11 +21,13 @@ import java.util.List;
 /// The least work that three fsynced replicas need: the floor beside which `bench --floor` shows a broker. It has no
 /// protocol, checksum or index.
 ///
-/// Three threads each receive a stream of bytes from a socket, overwrite a preallocated file with it, fsync, and
-/// respond with the number of bytes stored so far. The first one passes its stream on to the other two, and waits for
-/// both. Arguments: the loopback port of the client, and the directory for the files. It exits when the client closes.
+/// For each log, three threads each receive a stream of bytes from a socket, overwrite a preallocated file with it,
+/// fsync, and respond with the number of bytes stored so far. The first one passes its stream on to the other two, and
+/// waits for both. Arguments: the loopback port of the client, the directory for the files, and the number of logs. It
+/// exits when the client closes.
 public final class FloorServer {
     private static final int FILE_BYTES = 32 << 20;
+    static final int MEBIBYTES_PER_LOG = 3 * (FILE_BYTES >> 20);
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final SocketChannel source;
@@ -43,19 +45,29 @@ public final class FloorServer {
         file.force(true);
     }
 
-    public static void main(String[] arguments) throws IOException {
-        var directory = Path.of(arguments[1]);
+    public static void main(String[] arguments) {
+        var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
+        try {
+            for (int log = 0; log < Integer.parseInt(arguments[2]); log++) startLog(client, Path.of(arguments[1]), log);
+        } catch (IOException e) {
+            // The threads of the logs that have started would keep the process alive.
+            System.err.println(e);
+            System.exit(1);
+        }
+    }
+
+    private static void startLog(InetSocketAddress client, Path directory, int log) throws IOException {
         var followers = new ArrayList<SocketChannel>();
         try (var listener = listen()) {
-            for (var name : List.of("second", "third")) {
+            for (var name : List.of("second-" + log, "third-" + log)) {
                 followers.add(SocketChannel.open(listener.getLocalAddress())
                         .setOption(StandardSocketOptions.TCP_NODELAY, true));
                 var follower = new FloorServer(listener.accept(), List.of(), directory.resolve(name));
                 Thread.ofPlatform().name(name).daemon().start(follower::serve);
             }
         }
-        var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
-        new FloorServer(SocketChannel.open(client), followers, directory.resolve("first")).serve();
+        var leader = new FloorServer(SocketChannel.open(client), followers, directory.resolve("first-" + log));
+        Thread.ofPlatform().name("first-" + log).start(leader::serve);
     }
 
     static ServerSocketChannel listen() throws IOException {

@@ -3,6 +3,7 @@ package io.trijet.harness.compare;
 
 import io.trijet.harness.bench.BenchCommand;
 import io.trijet.harness.bench.ReadCommand;
+import io.trijet.harness.bench.TurnsCommand;
 import io.trijet.harness.capacity.CapacityCommand;
 import io.trijet.tools.exit.Failure;
 import picocli.CommandLine.ArgGroup;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         header = "Measure throughput and latency; compare the modes",
-        subcommands = {CapacityCommand.class, ReadCommand.class},
+        subcommands = {CapacityCommand.class, ReadCommand.class, TurnsCommand.class},
         mixinStandardHelpOptions = true,
         description = {
             "Measures a temporary cluster, started on free ports"

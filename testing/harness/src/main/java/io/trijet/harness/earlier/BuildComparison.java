@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.earlier;
 
+import io.trijet.harness.rounds.MedianRange;
 import io.trijet.protocol.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,15 +49,10 @@ record BuildComparison(String commit, String command, List<Round> rounds, List<R
                 if (now.isPresent() && before.orElse(0) > 0) values.add(now.getAsDouble() / before.getAsDouble());
             }
             if (values.isEmpty()) continue;
-            values.sort(null);
-            ratios.add(new Ratio(figure.title(), median(values), values.getFirst(), values.getLast()));
+            var range = MedianRange.of(values);
+            ratios.add(new Ratio(figure.title(), range.median(), range.min(), range.max()));
         }
         return ratios;
-    }
-
-    private static double median(List<Double> sorted) {
-        int half = sorted.size() / 2;
-        return sorted.size() % 2 == 1 ? sorted.get(half) : (sorted.get(half - 1) + sorted.get(half)) / 2;
     }
 
     /// For people.

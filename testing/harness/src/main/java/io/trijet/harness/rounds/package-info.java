@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Repeated work: `Polling` until a condition holds, and `RepeatedTask` until it is closed. Imports no other package.
+/// Repeated work: `Polling` until a condition holds, `RepeatedTask` until it is closed, and the `MedianRange` of
+/// repeated measurements. Imports no other package.
 @NullMarked
 package io.trijet.harness.rounds;
 

@@ -71,7 +71,7 @@ final class WorkCountersTest {
 
     @Test
     void the_floor_acknowledges_every_message_and_leaves_no_file() throws Exception {
-        try (var load = FloorLoad.start(directory)) {
+        try (var load = FloorLoad.start(directory, 1)) {
             // One send at a time, and in all more than the size of the files.
             var report = run(load, new LoadPlan("t", 40, 1 << 20, 1, 1, 0));
 
@@ -84,12 +84,14 @@ final class WorkCountersTest {
 
     @Test
     void a_floor_that_dies_is_an_error_and_not_a_result() throws Exception {
-        try (var load = FloorLoad.start(directory)) {
+        try (var load = FloorLoad.start(directory, 2)) {
             var server = ProcessHandle.of(
                             load.target().brokers().values().iterator().next())
                     .orElseThrow();
+            load.target().requireAlive();
             server.destroyForcibly();
             server.onExit().join();
+            assertThatThrownBy(load.target()::requireAlive).hasMessageContaining("floor exited");
 
             var report = run(load, new LoadPlan("t", 100, 1024, 1, 4, 0));
 

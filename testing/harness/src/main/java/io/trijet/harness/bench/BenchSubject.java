@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.ClusterShape;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// One of the systems that `bench turns` compares, written as `PRODUCT[:KEY=VALUE,...]`. `name` is that text, and
+/// `settings` are configuration keys of Trijet's nodes. Immutable.
+record BenchSubject(String name, Product product, ClusterShape shape, Map<String, String> settings) {
+    private static final String MODE = "mode";
+    private static final String FLUSH = "flush";
+    private static final String NODES = "nodes";
+    private static final String BROKER_NAMES = "broker-names";
+
+    /// What can be measured.
+    enum Product {
+        TRIJET,
+        ROCKETMQ,
+        KAFKA,
+        FLOOR;
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        private boolean accepts(String key) {
+            return switch (this) {
+                // A key for one node (`KEY@NODE`) would be ignored if there is no such node.
+                case TRIJET -> !key.contains("@");
+                case ROCKETMQ -> key.equals(MODE) || key.equals(FLUSH);
+                case KAFKA -> false;
+                case FLOOR -> key.equals(BROKER_NAMES);
+            };
+        }
+    }
+
+    BenchSubject {
+        settings = Map.copyOf(settings);
+    }
+
+    /// Each product has its own defaults: Trijet those of `trijet up`, RocketMQ one broker that does not wait for
+    /// fsync, and the floor one log.
+    static BenchSubject parse(String text) {
+        var parts = text.split(":", 2);
+        var product = product(parts[0]);
+        var keys = new TreeMap<String, String>();
+        if (parts.length > 1) for (var pair : parts[1].split(",", -1)) put(keys, product, pair);
+        boolean isRocketMq = product == Product.ROCKETMQ;
+        var mode = ClusterMode.parse(take(keys, MODE, isRocketMq ? "single" : "raft"));
+        var flush = flush(take(keys, FLUSH, isRocketMq ? "async" : "sync"));
+        int nodes = count(keys, NODES, mode.defaultNodes());
+        int names = count(keys, BROKER_NAMES, product == Product.FLOOR ? 1 : mode.defaultShards());
+        return new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys);
+    }
+
+    private static Product product(String word) {
+        return Arrays.stream(Product.values())
+                .filter(product -> product.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "unknown product '" + word + "': trijet, rocketmq, kafka or floor"));
+    }
+
+    private static void put(Map<String, String> keys, Product product, String pair) {
+        var sides = pair.split("=", 2);
+        if (sides.length < 2 || sides[0].isEmpty() || sides[1].isEmpty())
+            throw new IllegalArgumentException("expected KEY=VALUE, was '" + pair + "'");
+        if (!product.accepts(sides[0]))
+            throw new IllegalArgumentException(sides[0] + " does not apply to " + product.word());
+        if (keys.put(sides[0], sides[1]) != null) throw new IllegalArgumentException(sides[0] + " is given twice");
+    }
+
+    private static String take(Map<String, String> keys, String key, String otherwise) {
+        var value = keys.remove(key);
+        return value == null ? otherwise : value;
+    }
+
+    private static int count(Map<String, String> keys, String key, int otherwise) {
+        var value = take(keys, key, Integer.toString(otherwise));
+        if (!value.matches("[0-9]{1,4}"))
+            throw new IllegalArgumentException(key + " must be a number, was '" + value + "'");
+        return Integer.parseInt(value);
+    }
+
+    private static ClusterPlan.Flush flush(String word) {
+        return switch (word) {
+            case "sync" -> ClusterPlan.Flush.SYNC;
+            case "async" -> ClusterPlan.Flush.ASYNC;
+            default -> throw new IllegalArgumentException("flush must be sync or async, was '" + word + "'");
+        };
+    }
+}

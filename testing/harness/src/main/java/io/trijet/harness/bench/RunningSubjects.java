@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.harness.peer.KafkaCluster;
+import io.trijet.harness.peer.PeerOption;
+import io.trijet.harness.peer.PeerProduct;
+import io.trijet.harness.peer.RocketMqCluster;
+import io.trijet.tools.cli.Connections;
+import io.trijet.tools.cli.Output;
+import io.trijet.tools.exit.Failure;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+
+/// Starts the clusters and clients of `bench turns`, and stops all of them when it is closed. Used by one thread.
+final class RunningSubjects implements AutoCloseable {
+    /// As many for each broker name as `bench` creates by default.
+    private static final int QUEUES = 8;
+
+    private final LoadPlan plan;
+    private final boolean isLean;
+    private final Path below;
+    private final Output output;
+    private final ArrayDeque<Runnable> closing = new ArrayDeque<>();
+
+    /// A cluster with its topic, and the client that sends to it.
+    record Started(BenchTarget target, Load load) {}
+
+    RunningSubjects(LoadPlan plan, boolean isLean, Path below, Output output) {
+        this.plan = plan;
+        this.isLean = isLean;
+        this.below = below;
+        this.output = output;
+    }
+
+    Started start(BenchSubject subject) throws Failure, InterruptedException {
+        output.report("starting " + subject.name() + " ...");
+        return switch (subject.product()) {
+            case TRIJET -> withClient(BenchTarget.start(subject.shape(), below, subject.settings()));
+            case ROCKETMQ ->
+                withClient(BenchTarget.of(
+                        RocketMqCluster.start(subject.shape(), below, PeerOption.jars(PeerProduct.ROCKETMQ, output))));
+            case KAFKA -> startKafka();
+            case FLOOR -> {
+                var load = FloorLoad.start(below, subject.shape().shardCount());
+                yield started(load.target(), load);
+            }
+        };
+    }
+
+    private Started withClient(BenchTarget target) throws Failure, InterruptedException {
+        closing.push(target::close);
+        var admin = Connections.admin(target.nameServers());
+        Topics.create(admin, plan, QUEUES, Progress.NONE);
+        return started(target, isLean ? new LeanLoad(admin) : OfficialLoad.start(target, false));
+    }
+
+    private Started startKafka() throws Failure, InterruptedException {
+        var jars = PeerOption.jars(PeerProduct.KAFKA, output);
+        var cluster = KafkaCluster.start(below, jars, QUEUES);
+        closing.push(cluster::close);
+        return started(BenchTarget.of(cluster), KafkaLoad.start(cluster, jars, plan.topic(), QUEUES));
+    }
+
+    private Started started(BenchTarget target, Load load) {
+        closing.push(load::close);
+        return new Started(target, load);
+    }
+
+    /// A failure to stop one does not leave the others running.
+    @Override
+    public void close() {
+        if (closing.isEmpty()) return;
+        try {
+            closing.pop().run();
+        } finally {
+            close();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.cluster.ClusterPlan.Flush;
+import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.rounds.MedianRange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TurnsTest {
+    private static final List<String> NAMES = List.of("a", "b");
+
+    @Test
+    void each_product_has_its_own_defaults() {
+        assertThat(BenchSubject.parse("trijet").shape())
+                .isEqualTo(new ClusterShape(ClusterMode.RAFT, 3, 3, Flush.SYNC));
+        assertThat(BenchSubject.parse("rocketmq").shape())
+                .isEqualTo(new ClusterShape(ClusterMode.SINGLE, 1, 1, Flush.ASYNC));
+        assertThat(BenchSubject.parse("floor").shape().shardCount()).isEqualTo(1);
+    }
+
+    @Test
+    void keys_that_do_not_shape_the_cluster_go_to_its_nodes() {
+        var subject = BenchSubject.parse("trijet:nodes=1,loops=2,broker-names=2,flush=async");
+
+        assertThat(subject.shape()).isEqualTo(new ClusterShape(ClusterMode.RAFT, 1, 2, Flush.ASYNC));
+        assertThat(subject.settings()).isEqualTo(Map.of("loops", "2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "pulsar | unknown product 'pulsar'",
+                "trijet: | expected KEY=VALUE",
+                "trijet:loops= | expected KEY=VALUE",
+                "trijet:loops=1,loops=2 | loops is given twice",
+                "trijet:nodes=three | nodes must be a number",
+                "trijet:flush=never | flush must be sync or async",
+                "rocketmq:broker-names=3 | broker-names does not apply to rocketmq",
+                "trijet:loops@n3=2 | loops@n3 does not apply to trijet",
+                "kafka:flush=sync | flush does not apply to kafka",
+                "floor:loops=2 | loops does not apply to floor"
+            })
+    void what_would_not_be_measured_as_written_is_rejected(String text, String message) {
+        assertThatThrownBy(() -> BenchSubject.parse(text)).hasMessageContaining(message);
+    }
+
+    @Test
+    void a_ratio_is_taken_within_each_round_and_not_between_the_medians() {
+        var first = List.of(turn(100, 10), turn(100, 40), turn(100, 30));
+        var second = List.of(turn(100, 5), turn(100, 10), turn(100, 30));
+
+        var report = TurnsReport.of("bench turns", NAMES, List.of(first, second));
+
+        assertThat(report.clusters().getFirst().figures()).containsEntry("brokerCpu", new MedianRange(30, 10, 40));
+        assertThat(report.clusters().getLast().ratios()).containsEntry("brokerCpu", new MedianRange(2, 1, 4));
+        assertThat(report.toText()).containsPattern("broker CPU s per million +2.00 \\(1.00-4.00\\)");
+    }
+
+    @Test
+    void a_figure_that_is_unknown_or_zero_in_one_turn_gives_no_result() {
+        var first = List.of(turn(100, 10, Map.of("fsyncs", 7.0)), turn(100, 10));
+        var second = List.of(turn(100, 5), turn(100, 0));
+
+        var report = TurnsReport.of("bench turns", NAMES, List.of(first, second));
+
+        assertThat(report.clusters().getFirst().figures()).doesNotContainKey("fsyncs");
+        assertThat(report.clusters().getLast().ratios())
+                .containsKey("messagesPerSecond")
+                .doesNotContainKey("brokerCpu");
+    }
+
+    @Test
+    void a_turn_with_unacknowledged_messages_is_an_error_and_gives_no_ratios() {
+        var report = TurnsReport.of("bench turns", NAMES, List.of(List.of(turn(100, 10)), List.of(turn(99, 10))));
+
+        assertThat(report.errors()).containsExactly("b acknowledged only 99 of 100 messages in a turn: busy");
+        assertThat(report.clusters().getLast().ratios()).isEmpty();
+        assertThat(report.toText()).contains("acknowledged only").doesNotContain("DIVIDED");
+    }
+
+    @Test
+    void the_median_of_an_even_number_of_rounds_lies_between_the_middle_ones() {
+        assertThat(MedianRange.of(List.of(4.0, 1.0, 9.0, 2.0))).isEqualTo(new MedianRange(3, 1, 9));
+    }
+
+    private static BenchReport turn(long acknowledged, double cpu) {
+        return turn(acknowledged, cpu, Map.of());
+    }
+
+    private static BenchReport turn(long acknowledged, double cpu, Map<String, Double> work) {
+        return new BenchReport(
+                "bench turns",
+                "a cluster",
+                "official",
+                128,
+                1,
+                1_024,
+                1,
+                100,
+                0,
+                new BenchReport.Outcomes(acknowledged, 0, 100 - acknowledged, 0, "busy"),
+                1.0,
+                100.0,
+                0.1,
+                new BenchReport.Latency(1, 1, 2, 3, 4, 5),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                new BenchReport.Cpu(List.of(), cpu, new BenchReport.ProcessCpu("client", 1, 1, 1, 1)),
+                work,
+                new BenchReport.Machine(2, "25", "Linux 6", 0.1));
+    }
+}

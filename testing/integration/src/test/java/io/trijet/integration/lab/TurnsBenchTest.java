@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.harness.bench.TurnsCommand;
+import io.trijet.integration.cluster.Programs;
+import io.trijet.tools.cli.CommandLineProgram;
+import io.trijet.tools.exit.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/// `trijet bench turns` on real clusters.
+@Tag("long")
+final class TurnsBenchTest {
+    @TempDir
+    private Path directory;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @Test
+    void every_cluster_is_measured_and_removed() throws Exception {
+        assertThat(run("trijet", "trijet:mode=single,flush=async", "floor:broker-names=2"))
+                .as("%s%s", out, err)
+                .isEqualTo(ExitCode.DONE);
+
+        var clusters = JsonMapper.builder().build().readTree(out.toString()).path("clusters");
+        assertThat(clusters.at("/0/figures/memberMessages/min").asDouble(0)).isPositive();
+        assertThat(clusters.at("/1/target").asString("")).contains("single", "flush async");
+        assertThat(clusters.at("/2/target").asString("")).isEqualTo("floor with 2 logs");
+        assertThat(clusters.at("/2/ratios/messagesPerSecond/min").asDouble(0)).isPositive();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void a_cluster_that_cannot_start_takes_the_running_ones_with_it() throws Exception {
+        assertThat(run("floor", "trijet:mode=single,no-such-key=1")).isNotEqualTo(ExitCode.DONE);
+
+        assertThat(err.toString()).contains("no-such-key");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private int run(String... subjects) throws Exception {
+        Programs.useBuild();
+        var words = new ArrayList<>(List.of("--turns=2", "--messages=2000", "--warmup=0", "-o", "json"));
+        words.add("--data=" + directory);
+        words.addAll(List.of(subjects));
+        return CommandLineProgram.parserOf(new TurnsCommand())
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(words.toArray(String[]::new));
+    }
+}
