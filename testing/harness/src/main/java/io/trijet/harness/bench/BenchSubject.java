@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// One of the systems that `bench turns` compares, written as `PRODUCT[:KEY=VALUE,...]`. `name` is that text, and
 /// `settings` are configuration keys of Trijet's nodes. Immutable.
@@ -30,8 +31,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
 
         private boolean accepts(String key) {
             return switch (this) {
-                // A key for one node (`KEY@NODE`) would be ignored if there is no such node.
-                case TRIJET -> !key.contains("@");
+                case TRIJET -> true;
                 case ROCKETMQ -> key.equals(MODE) || key.equals(FLUSH);
                 case KAFKA -> false;
                 case FLOOR -> key.equals(BROKER_NAMES);
@@ -41,6 +41,9 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
 
     BenchSubject {
         settings = Map.copyOf(settings);
+        for (var key : settings.keySet())
+            if (key.contains("@") && IntStream.range(0, shape.nodes()).noneMatch(node -> key.endsWith("@n" + node)))
+                throw new IllegalArgumentException(key + " names no node of " + name);
     }
 
     /// Each product has its own defaults: Trijet those of `trijet up`, RocketMQ one broker that does not wait for

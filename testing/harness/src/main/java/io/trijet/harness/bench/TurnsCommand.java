@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import io.trijet.harness.bench.BenchSubject.Product;
 import io.trijet.harness.bench.Progress.ProgressBar;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
@@ -31,6 +32,8 @@ import picocli.CommandLine.Spec;
 public final class TurnsCommand implements Callable<Integer> {
     private static final String HINT = "see ./trijet bench turns --help";
     private static final int MAX_SUBJECTS = 10;
+    /// The floor has little code to compile.
+    private static final long FLOOR_WARMUP = 200_000;
 
     @Mixin
     private Output output = new Output();
@@ -42,7 +45,8 @@ public final class TurnsCommand implements Callable<Integer> {
             paramLabel = "PRODUCT[:KEY=VALUE,...]",
             arity = "2..*",
             description = {
-                "trijet: as 'trijet up' starts it; takes mode, nodes, broker-names and any configuration key",
+                "trijet: as 'trijet up' starts it; takes mode, nodes, broker-names and any configuration key"
+                        + " (KEY@n1 for one node)",
                 "rocketmq: one broker that does not wait for fsync; takes mode (raft is DLedger) and flush",
                 "kafka: three nodes, with Kafka's own producer",
                 "floor: a program that only receives, writes and fsyncs three times, with a plain client;"
@@ -104,7 +108,8 @@ public final class TurnsCommand implements Callable<Integer> {
             var runs = new ArrayList<BenchRun>();
             for (var subject : subjects) {
                 var started = running.start(subject);
-                if (warmup > 0) warmUp(started.load(), progress);
+                long unmeasured = subject.product() == Product.FLOOR ? Math.min(warmup, FLOOR_WARMUP) : warmup;
+                if (unmeasured > 0) warmUp(started.load(), unmeasured, progress);
                 // The unmeasured start of a turn takes the previous cluster's background work, and this one's waking
                 // up.
                 runs.add(new BenchRun(
@@ -138,10 +143,10 @@ public final class TurnsCommand implements Callable<Integer> {
         return new LoadPlan("trijet-bench", count, size, batch, inFlight, perSecond);
     }
 
-    private void warmUp(Load load, Progress progress) throws Failure, InterruptedException {
+    private void warmUp(Load load, long count, Progress progress) throws Failure, InterruptedException {
         var tally = new Tally();
-        try (var _ = progress.begin("warm-up", warmup, tally::total)) {
-            load.run(plan(warmup, 0), tally);
+        try (var _ = progress.begin("warm-up", count, tally::total)) {
+            load.run(plan(count, 0), tally);
         }
     }
 

@@ -29,10 +29,10 @@ final class TurnsTest {
 
     @Test
     void keys_that_do_not_shape_the_cluster_go_to_its_nodes() {
-        var subject = BenchSubject.parse("trijet:nodes=1,loops=2,broker-names=2,flush=async");
+        var subject = BenchSubject.parse("trijet:nodes=1,loops@n0=2,broker-names=2,flush=async");
 
         assertThat(subject.shape()).isEqualTo(new ClusterShape(ClusterMode.RAFT, 1, 2, Flush.ASYNC));
-        assertThat(subject.settings()).isEqualTo(Map.of("loops", "2"));
+        assertThat(subject.settings()).isEqualTo(Map.of("loops@n0", "2"));
     }
 
     @ParameterizedTest
@@ -46,7 +46,7 @@ final class TurnsTest {
                 "trijet:nodes=three | nodes must be a number",
                 "trijet:flush=never | flush must be sync or async",
                 "rocketmq:broker-names=3 | broker-names does not apply to rocketmq",
-                "trijet:loops@n3=2 | loops@n3 does not apply to trijet",
+                "trijet:loops@n3=2 | loops@n3 names no node",
                 "kafka:flush=sync | flush does not apply to kafka",
                 "floor:loops=2 | loops does not apply to floor"
             })
