@@ -3,14 +3,18 @@ package io.trijet.harness.bench;
 
 import io.trijet.harness.bench.BenchSubject.Product;
 import io.trijet.harness.bench.Progress.ProgressBar;
+import io.trijet.harness.bench.TurnsReport.Turn;
+import io.trijet.harness.machine.ProcessUsage;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -150,17 +154,32 @@ public final class TurnsCommand implements Callable<Integer> {
         }
     }
 
-    /// The reports of each cluster.
-    private List<List<BenchReport>> takeTurns(List<BenchRun> runs) throws Failure, InterruptedException {
-        var reports = new ArrayList<List<BenchReport>>();
-        for (var _ : runs) reports.add(new ArrayList<>());
+    /// The turns of each cluster.
+    private List<List<Turn>> takeTurns(List<BenchRun> runs) throws Failure, InterruptedException {
+        var taken = new ArrayList<List<Turn>>();
+        for (var _ : runs) taken.add(new ArrayList<>());
         for (int round = 1; round <= turns; round++) {
             output.report("round " + round + " of " + turns + " ...");
-            for (int i = 0; i < runs.size(); i++) {
-                reports.get(i).add(runs.get(i).measure(output.typed()));
-                runs.get(i).target().requireAlive();
-            }
+            for (int i = 0; i < runs.size(); i++) taken.get(i).add(take(runs, i));
         }
-        return reports;
+        return taken;
+    }
+
+    private Turn take(List<BenchRun> runs, int index) throws Failure, InterruptedException {
+        long othersBefore = othersNanos(runs, index);
+        long start = System.nanoTime();
+        var report = runs.get(index).measure(output.typed());
+        double othersPercent = 100.0 * (othersNanos(runs, index) - othersBefore) / (System.nanoTime() - start);
+        for (var run : runs) run.target().requireAlive();
+        return new Turn(report, othersPercent);
+    }
+
+    private static long othersNanos(List<BenchRun> runs, int index) {
+        return IntStream.range(0, runs.size())
+                .filter(other -> other != index)
+                .mapToObj(other -> runs.get(other).target().brokers().values())
+                .flatMap(Collection::stream)
+                .mapToLong(pid -> ProcessUsage.cpuNanos(pid).orElse(0))
+                .sum();
     }
 }

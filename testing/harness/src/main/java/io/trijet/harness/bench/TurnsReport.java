@@ -26,20 +26,24 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
             Map<String, MedianRange> figures,
             Map<String, MedianRange> ratios) {}
 
-    private record Figure(String key, String title, Function<BenchReport, Optional<Double>> value) {
+    /// `othersPercent`: how much of a core the idle clusters used meanwhile, which disturbs the measured one.
+    record Turn(BenchReport report, double othersPercent) {}
+
+    private record Figure(String key, String title, Function<Turn, Optional<Double>> value) {
         static Figure of(String key, String title, ToDoubleFunction<BenchReport> value) {
-            return new Figure(key, title, turn -> Optional.of(value.applyAsDouble(turn)));
+            return new Figure(key, title, turn -> Optional.of(value.applyAsDouble(turn.report)));
         }
 
         static Figure of(WorkCount count) {
             return new Figure(
                     count.key,
                     count.title + " per 1,000",
-                    turn -> Optional.ofNullable(turn.perThousandMessages().get(count.key)));
+                    turn -> Optional.ofNullable(
+                            turn.report.perThousandMessages().get(count.key)));
         }
 
         /// Empty unless every turn has it.
-        List<Double> in(List<BenchReport> turns) {
+        List<Double> in(List<Turn> turns) {
             var values =
                     turns.stream().flatMap(turn -> value.apply(turn).stream()).toList();
             return values.size() == turns.size() ? values : List.of();
@@ -55,12 +59,15 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
                     "clientCpu",
                     "client CPU s per million",
                     turn -> turn.cpu().client().secondsPerMillion()));
-    private static final List<Figure> ALL = Stream.concat(
-                    COMPARED.stream(), Stream.of(WorkCount.values()).map(Figure::of))
+    private static final Figure OTHERS = new Figure(
+            "othersPercent", "% of a core used by the idle clusters", turn -> Optional.of(turn.othersPercent));
+    private static final List<Figure> ALL = Stream.of(
+                    COMPARED.stream(), Stream.of(WorkCount.values()).map(Figure::of), Stream.of(OTHERS))
+            .flatMap(figures -> figures)
             .toList();
 
     /// `turns` has the reports of each of the `names`, in the order of the rounds.
-    static TurnsReport of(String command, List<String> names, List<List<BenchReport>> turns) {
+    static TurnsReport of(String command, List<String> names, List<List<Turn>> turns) {
         var errors = IntStream.range(0, names.size())
                 .mapToObj(i -> error(names.get(i), turns.get(i)))
                 .flatMap(Optional::stream)
@@ -70,24 +77,29 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
             var own = turns.get(i);
             var ratios = i == 0 || !errors.isEmpty() ? Map.<String, MedianRange>of() : ratios(turns.getFirst(), own);
             columns.add(new Column(
-                    names.get(i), own.getFirst().target(), own.getFirst().client(), figures(own), ratios));
+                    names.get(i),
+                    own.getFirst().report.target(),
+                    own.getFirst().report.client(),
+                    figures(own),
+                    ratios));
         }
         return new TurnsReport(
                 command,
                 List.copyOf(columns),
                 errors,
-                turns.getFirst().getFirst().machine());
+                turns.getFirst().getFirst().report.machine());
     }
 
-    private static Optional<String> error(String name, List<BenchReport> turns) {
+    private static Optional<String> error(String name, List<Turn> turns) {
         return turns.stream()
+                .map(Turn::report)
                 .filter(turn -> turn.outcomes().acknowledged() != turn.messages())
                 .findFirst()
                 .map(turn -> name + " acknowledged only " + turn.outcomes().acknowledged() + " of " + turn.messages()
                         + " messages in a turn: " + turn.outcomes().firstError());
     }
 
-    private static Map<String, MedianRange> figures(List<BenchReport> turns) {
+    private static Map<String, MedianRange> figures(List<Turn> turns) {
         var figures = new LinkedHashMap<String, MedianRange>();
         for (var figure : ALL) {
             var values = figure.in(turns);
@@ -96,7 +108,7 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
         return figures;
     }
 
-    private static Map<String, MedianRange> ratios(List<BenchReport> first, List<BenchReport> other) {
+    private static Map<String, MedianRange> ratios(List<Turn> first, List<Turn> other) {
         var ratios = new LinkedHashMap<String, MedianRange>();
         for (var figure : COMPARED) {
             var above = figure.in(first);

@@ -4,6 +4,7 @@ package io.trijet.harness.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.harness.bench.TurnsReport.Turn;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
@@ -93,12 +94,12 @@ final class TurnsTest {
         assertThat(MedianRange.of(List.of(4.0, 1.0, 9.0, 2.0))).isEqualTo(new MedianRange(3, 1, 9));
     }
 
-    private static BenchReport turn(long acknowledged, double cpu) {
+    private static Turn turn(long acknowledged, double cpu) {
         return turn(acknowledged, cpu, Map.of());
     }
 
-    private static BenchReport turn(long acknowledged, double cpu, Map<String, Double> work) {
-        return new BenchReport(
+    private static Turn turn(long acknowledged, double cpu, Map<String, Double> work) {
+        var report = new BenchReport(
                 "bench turns",
                 "a cluster",
                 "official",
@@ -119,5 +120,6 @@ final class TurnsTest {
                 new BenchReport.Cpu(List.of(), cpu, new BenchReport.ProcessCpu("client", 1, 1, 1, 1)),
                 work,
                 new BenchReport.Machine(2, "25", "Linux 6", 0.1));
+        return new Turn(report, 3);
     }
 }

@@ -34,6 +34,7 @@ final class TurnsBenchTest {
 
         var clusters = JsonMapper.builder().build().readTree(out.toString()).path("clusters");
         assertThat(clusters.at("/0/figures/memberMessages/min").asDouble(0)).isPositive();
+        assertThat(clusters.at("/2/figures/othersPercent/max").asDouble(0)).isPositive();
         assertThat(clusters.at("/1/target").asString("")).contains("single", "flush async");
         assertThat(clusters.at("/2/target").asString("")).isEqualTo("floor with 2 logs");
         assertThat(clusters.at("/2/ratios/messagesPerSecond/min").asDouble(0)).isPositive();
