@@ -114,8 +114,7 @@ public final class TurnsCommand implements Callable<Integer> {
                 var started = running.start(subject);
                 long unmeasured = subject.product() == Product.FLOOR ? Math.min(warmup, FLOOR_WARMUP) : warmup;
                 if (unmeasured > 0) warmUp(started.load(), unmeasured, progress);
-                // The unmeasured start of a turn takes the previous cluster's background work, and this one's waking
-                // up.
+                // The unmeasured start of a turn absorbs the previous cluster's background work.
                 runs.add(new BenchRun(
                         started.target(),
                         started.load(),

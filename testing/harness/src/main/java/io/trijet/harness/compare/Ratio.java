@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.compare;
 
+import io.trijet.harness.rounds.MedianRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,15 +32,8 @@ public record Ratio(
     }
 
     private static Ratio of(String mode, String system, Figure figure, List<Double> rounds) {
-        var values = rounds.stream().mapToDouble(Double::doubleValue).toArray();
-        return new Ratio(
-                mode,
-                system,
-                figure.word(),
-                rounded(Run.median(values)),
-                rounds.stream().mapToDouble(Double::doubleValue).min().orElseThrow(),
-                rounds.stream().mapToDouble(Double::doubleValue).max().orElseThrow(),
-                rounds);
+        var range = MedianRange.of(rounds);
+        return new Ratio(mode, system, figure.word(), rounded(range.median()), range.min(), range.max(), rounds);
     }
 
     private static double rounded(double value) {

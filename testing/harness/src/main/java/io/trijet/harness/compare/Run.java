@@ -2,7 +2,7 @@
 package io.trijet.harness.compare;
 
 import io.trijet.harness.bench.BenchReport;
-import java.util.Arrays;
+import io.trijet.harness.rounds.MedianRange;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -31,13 +31,6 @@ public record Run(
 
     /// Of several runs. Of an even number of them: between the two in the middle.
     static double median(List<Run> runs, ToDoubleFunction<Run> figure) {
-        return median(runs.stream().mapToDouble(figure).toArray());
-    }
-
-    static double median(double[] values) {
-        var sorted = values.clone();
-        Arrays.sort(sorted);
-        int middle = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+        return MedianRange.of(runs.stream().map(figure::applyAsDouble).toList()).median();
     }
 }
