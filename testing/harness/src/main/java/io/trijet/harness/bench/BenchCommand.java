@@ -214,7 +214,7 @@ public abstract class BenchCommand implements Callable<Integer> {
 
     private int measureFloor(BenchReport measured, LoadPlan plan) throws Failure, InterruptedException {
         own.output.report("measuring the floor ...");
-        try (var load = FloorLoad.start(own.below, 1)) {
+        try (var load = FloorLoad.start(own.below, FloorOptions.plain(1))) {
             var floor = run(load.target(), load, plan, Optional.empty()).measure(own.output.typed());
             var report = new FloorReport(measured, floor);
             own.output.print(report, report::toText);

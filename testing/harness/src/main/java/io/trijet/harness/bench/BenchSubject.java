@@ -11,12 +11,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// One of the systems that `bench turns` compares, written as `PRODUCT[:KEY=VALUE,...]`. `name` is that text, and
-/// `settings` are configuration keys of Trijet's nodes. Immutable.
+/// `settings` are configuration keys of Trijet's nodes, or options of the floor. Immutable.
 record BenchSubject(String name, Product product, ClusterShape shape, Map<String, String> settings) {
     private static final String MODE = "mode";
     private static final String FLUSH = "flush";
     private static final String NODES = "nodes";
     private static final String BROKER_NAMES = "broker-names";
+    private static final String CLIENT = "client";
+    private static final String ROUND_MILLIS = "round-ms";
 
     /// What can be measured.
     enum Product {
@@ -34,7 +36,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
                 case TRIJET -> true;
                 case ROCKETMQ -> key.equals(MODE) || key.equals(FLUSH);
                 case KAFKA -> false;
-                case FLOOR -> key.equals(BROKER_NAMES);
+                case FLOOR -> key.equals(BROKER_NAMES) || key.equals(CLIENT) || key.equals(ROUND_MILLIS);
             };
         }
     }
@@ -58,7 +60,18 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
         var flush = flush(take(keys, FLUSH, isRocketMq ? "async" : "sync"));
         int nodes = count(keys, NODES, mode.defaultNodes());
         int names = count(keys, BROKER_NAMES, product == Product.FLOOR ? 1 : mode.defaultShards());
-        return new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys);
+        var subject = new BenchSubject(text, product, new ClusterShape(mode, nodes, names, flush), keys);
+        // Wrong values are reported before any cluster starts.
+        if (product == Product.FLOOR) subject.floorOptions();
+        return subject;
+    }
+
+    FloorOptions floorOptions() {
+        var keys = new TreeMap<>(settings);
+        var client = take(keys, CLIENT, "plain");
+        if (!client.equals("plain") && !client.equals("official"))
+            throw new IllegalArgumentException("client must be plain or official, was '" + client + "'");
+        return new FloorOptions(shape.shardCount(), client.equals("official"), count(keys, ROUND_MILLIS, 0));
     }
 
     private static Product product(String word) {

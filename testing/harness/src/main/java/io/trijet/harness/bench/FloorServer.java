@@ -17,38 +17,44 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 
 /// The least work that three fsynced replicas need: the floor beside which `bench --floor` shows a broker. It has no
-/// protocol, checksum or index.
+/// checksum, index or consensus.
 ///
 /// For each log, three threads each receive a stream of bytes from a socket, overwrite a preallocated file with it,
 /// fsync, and respond with the number of bytes stored so far. The first one passes its stream on to the other two, and
-/// waits for both. Arguments: the loopback port of the client, the directory for the files, and the number of logs. It
-/// exits when the client closes.
+/// waits for both. Arguments: the loopback port of the harness, the directory for the files, and `FloorOptions`.
+///
+/// Each log connects to the harness, and the program exits when these connections close. A plain stream arrives on
+/// them. For the official client they only carry the port where the log listens, and `FloorResponses` responds.
 public final class FloorServer {
     private static final int FILE_BYTES = 32 << 20;
     static final int MEBIBYTES_PER_LOG = 3 * (FILE_BYTES >> 20);
     private static final int BUFFER_BYTES = 1 << 20;
 
-    private final SocketChannel source;
     private final List<SocketChannel> followers;
+    private final long roundNanos;
     private final FileChannel file;
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final ByteBuffer count = ByteBuffer.allocateDirect(Long.BYTES);
     private long storedBytes;
 
-    private FloorServer(SocketChannel source, List<SocketChannel> followers, Path path) throws IOException {
-        this.source = source.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    private FloorServer(List<SocketChannel> followers, int roundMillis, Path path) throws IOException {
         this.followers = followers;
+        roundNanos = TimeUnit.MILLISECONDS.toNanos(roundMillis);
         file = FileChannel.open(path, CREATE_NEW, WRITE, DELETE_ON_CLOSE);
         while (file.position() < FILE_BYTES) file.write(bytes.clear());
         file.force(true);
     }
 
     public static void main(String[] arguments) {
-        var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
+        var harness = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
+        var options = FloorOptions.ofArguments(List.of(arguments).subList(2, arguments.length));
         try {
-            for (int log = 0; log < Integer.parseInt(arguments[2]); log++) startLog(client, Path.of(arguments[1]), log);
+            for (int log = 0; log < options.logs(); log++) startLog(harness, Path.of(arguments[1]), log, options);
         } catch (IOException e) {
             // The threads of the logs that have started would keep the process alive.
             System.err.println(e);
@@ -56,18 +62,51 @@ public final class FloorServer {
         }
     }
 
-    private static void startLog(InetSocketAddress client, Path directory, int log) throws IOException {
+    private static void startLog(InetSocketAddress harness, Path directory, int log, FloorOptions options)
+            throws IOException {
         var followers = new ArrayList<SocketChannel>();
         try (var listener = listen()) {
             for (var name : List.of("second-" + log, "third-" + log)) {
                 followers.add(SocketChannel.open(listener.getLocalAddress())
                         .setOption(StandardSocketOptions.TCP_NODELAY, true));
-                var follower = new FloorServer(listener.accept(), List.of(), directory.resolve(name));
-                Thread.ofPlatform().name(name).daemon().start(follower::serve);
+                var source = listener.accept();
+                var follower = new FloorServer(List.of(), 0, directory.resolve(name));
+                Thread.ofPlatform()
+                        .name(name)
+                        .daemon()
+                        .start(() -> follower.serve(source, _ -> follower.storedCount()));
             }
         }
-        var leader = new FloorServer(SocketChannel.open(client), followers, directory.resolve("first-" + log));
-        Thread.ofPlatform().name("first-" + log).start(leader::serve);
+        var leader = new FloorServer(followers, options.roundMillis(), directory.resolve("first-" + log));
+        var connection = SocketChannel.open(harness);
+        var thread = Thread.ofPlatform().name("first-" + log);
+        if (options.isOfficial()) leader.listenForClients(thread, connection);
+        else thread.start(() -> leader.serve(connection, _ -> leader.storedCount()));
+    }
+
+    private void listenForClients(Thread.Builder.OfPlatform thread, SocketChannel harness) throws IOException {
+        var listener = listen();
+        writeAll(
+                harness, count.clear().putLong(listener.socket().getLocalPort()).flip());
+        thread.daemon().start(() -> serveClients(listener));
+        Thread.ofPlatform().name("harness").start(() -> awaitClose(harness));
+    }
+
+    /// One after the other: a client has one connection to each broker.
+    private void serveClients(ServerSocketChannel listener) {
+        try (listener) {
+            while (true) serve(listener.accept(), new FloorResponses()::to);
+        } catch (IOException e) {
+            System.err.println(e);
+        }
+    }
+
+    private static void awaitClose(SocketChannel harness) {
+        try (harness) {
+            harness.read(ByteBuffer.allocate(1));
+        } catch (IOException e) {
+            System.err.println(e);
+        }
     }
 
     static ServerSocketChannel listen() throws IOException {
@@ -75,12 +114,22 @@ public final class FloorServer {
     }
 
     /// A failure closes the socket, which ends the replica or client that waits there.
-    private void serve() {
+    private void serve(SocketChannel source, UnaryOperator<ByteBuffer> responder) {
         try (source) {
-            while (source.read(bytes.clear()) >= 0) store(bytes.flip());
+            source.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            while (source.read(bytes.clear()) >= 0) {
+                long began = System.nanoTime();
+                store(bytes.flip());
+                writeAll(source, responder.apply(bytes.rewind()));
+                LockSupport.parkNanos(began + roundNanos - System.nanoTime());
+            }
         } catch (IOException e) {
             System.err.println(e);
         }
+    }
+
+    private ByteBuffer storedCount() {
+        return count.clear().putLong(storedBytes).flip();
     }
 
     private void store(ByteBuffer received) throws IOException {
@@ -91,7 +140,6 @@ public final class FloorServer {
         while (received.hasRemaining()) file.write(received);
         file.force(false);
         for (var follower : followers) while (readCount(follower, count) < storedBytes) {}
-        writeAll(source, count.clear().putLong(storedBytes).flip());
     }
 
     static void writeAll(SocketChannel channel, ByteBuffer bytes) throws IOException {

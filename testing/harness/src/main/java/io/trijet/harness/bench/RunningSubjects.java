@@ -40,10 +40,7 @@ final class RunningSubjects implements AutoCloseable {
                 withClient(BenchTarget.of(
                         RocketMqCluster.start(subject.shape(), below, PeerOption.jars(PeerProduct.ROCKETMQ, output))));
             case KAFKA -> startKafka();
-            case FLOOR -> {
-                var load = FloorLoad.start(below, subject.shape().shardCount());
-                yield started(load.target(), load);
-            }
+            case FLOOR -> startFloor(subject.floorOptions());
         };
     }
 
@@ -59,6 +56,19 @@ final class RunningSubjects implements AutoCloseable {
         var cluster = KafkaCluster.start(below, jars, QUEUES);
         closing.push(cluster::close);
         return started(BenchTarget.of(cluster), KafkaLoad.start(cluster, jars, plan.topic(), QUEUES));
+    }
+
+    private Started startFloor(FloorOptions options) throws Failure {
+        if (!options.isOfficial()) {
+            var load = FloorLoad.start(below, options);
+            return started(load.target(), load);
+        }
+        var floor = FloorProcess.start(below, options);
+        closing.push(floor::close);
+        var nameServer = FloorNameServer.start(floor, QUEUES);
+        closing.push(nameServer::close);
+        var target = floor.target(nameServer.address());
+        return started(target, OfficialLoad.start(target, false));
     }
 
     private Started started(BenchTarget target, Load load) {

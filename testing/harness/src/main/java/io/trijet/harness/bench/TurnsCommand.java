@@ -8,6 +8,7 @@ import io.trijet.harness.machine.ProcessUsage;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.AckStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,8 +54,9 @@ public final class TurnsCommand implements Callable<Integer> {
                         + " (KEY@n1 for one node)",
                 "rocketmq: one broker that does not wait for fsync; takes mode (raft is DLedger) and flush",
                 "kafka: three nodes, with Kafka's own producer",
-                "floor: a program that only receives, writes and fsyncs three times, with a plain client;"
-                        + " takes broker-names (default: 1)"
+                "floor: a program that only receives, writes and fsyncs three times; takes broker-names (default: 1),"
+                        + " client (plain or official; default: plain) and round-ms, the least time between two"
+                        + " fsyncs of a log (default: 0)"
             })
     private List<String> words = List.of();
 
@@ -151,6 +153,8 @@ public final class TurnsCommand implements Callable<Integer> {
         try (var _ = progress.begin("warm-up", count, tally::total)) {
             load.run(plan(count, 0), tally);
         }
+        long missing = count - tally.count(AckStatus.ACKNOWLEDGED);
+        if (missing > 0) output.report(missing + " warm-up messages were not acknowledged: " + tally.firstError());
     }
 
     /// The turns of each cluster.
@@ -165,11 +169,14 @@ public final class TurnsCommand implements Callable<Integer> {
     }
 
     private Turn take(List<BenchRun> runs, int index) throws Failure, InterruptedException {
+        var target = runs.get(index).target();
+        var terms = target.terms();
         long othersBefore = othersNanos(runs, index);
         long start = System.nanoTime();
         var report = runs.get(index).measure(output.typed());
         double othersPercent = 100.0 * (othersNanos(runs, index) - othersBefore) / (System.nanoTime() - start);
         for (var run : runs) run.target().requireAlive();
+        if (!terms.equals(target.terms())) output.report(words.get(index) + " may have changed a leader in this turn");
         return new Turn(report, othersPercent);
     }
 

@@ -49,6 +49,8 @@ final class TurnsTest {
                 "rocketmq:broker-names=3 | broker-names does not apply to rocketmq",
                 "trijet:loops@n3=2 | loops@n3 names no node",
                 "kafka:flush=sync | flush does not apply to kafka",
+                "floor:client=lean | client must be plain or official",
+                "floor:round-ms=-1 | round-ms must be a number",
                 "floor:loops=2 | loops does not apply to floor"
             })
     void what_would_not_be_measured_as_written_is_rejected(String text, String message) {

@@ -71,7 +71,7 @@ final class WorkCountersTest {
 
     @Test
     void the_floor_acknowledges_every_message_and_leaves_no_file() throws Exception {
-        try (var load = FloorLoad.start(directory, 1)) {
+        try (var load = FloorLoad.start(directory, FloorOptions.plain(1))) {
             // One send at a time, and in all more than the size of the files.
             var report = run(load, new LoadPlan("t", 40, 1 << 20, 1, 1, 0));
 
@@ -83,8 +83,24 @@ final class WorkCountersTest {
     }
 
     @Test
+    void the_floor_serves_the_official_client_and_exits_without_the_harness() throws Exception {
+        try (var floor = FloorProcess.start(directory, new FloorOptions(2, true, 1));
+                var nameServer = FloorNameServer.start(floor, 4)) {
+            var target = floor.target(nameServer.address());
+            try (var load = OfficialLoad.start(target, false)) {
+                var report = run(target, load, new LoadPlan("t", 200, 1024, 4, 8, 0));
+
+                assertThat(report.outcomes().acknowledged()).isEqualTo(200);
+            }
+            for (var log : floor.logs()) log.close();
+            assertThat(floor.server().process().waitFor()).isZero();
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void a_floor_that_dies_is_an_error_and_not_a_result() throws Exception {
-        try (var load = FloorLoad.start(directory, 2)) {
+        try (var load = FloorLoad.start(directory, FloorOptions.plain(2))) {
             var server = ProcessHandle.of(
                             load.target().brokers().values().iterator().next())
                     .orElseThrow();
@@ -106,7 +122,7 @@ final class WorkCountersTest {
         var log = directory.resolve("log");
         var server = BackgroundCommand.start(log, List.of("sh", "-c", "echo No space left on device; exit 1"));
         try (var listener = FloorServer.listen()) {
-            assertThatThrownBy(() -> FloorLoad.accept(listener, server.process(), log))
+            assertThatThrownBy(() -> FloorProcess.accept(listener, server.process(), log))
                     .hasMessage("No space left on device");
         } finally {
             server.end();
@@ -114,7 +130,11 @@ final class WorkCountersTest {
     }
 
     private static BenchReport run(FloorLoad load, LoadPlan plan) throws Exception {
-        return new BenchRun(load.target(), load, plan, 0, Progress.NONE, Optional.empty(), BenchReport.Machine.here())
+        return run(load.target(), load, plan);
+    }
+
+    private static BenchReport run(BenchTarget target, Load load, LoadPlan plan) throws Exception {
+        return new BenchRun(target, load, plan, 0, Progress.NONE, Optional.empty(), BenchReport.Machine.here())
                 .measure("bench");
     }
 }

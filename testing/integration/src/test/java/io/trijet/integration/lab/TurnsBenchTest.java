@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.bench.TurnsCommand;
 import io.trijet.integration.cluster.Programs;
+import io.trijet.integration.tree.SourceTree;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.exit.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `trijet bench turns` on real clusters.
@@ -49,9 +54,26 @@ final class TurnsBenchTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @MethodSource("commandsOfThePage")
+    void the_published_commands_run_with_fewer_messages(String arguments) throws Exception {
+        var words = arguments.replaceAll(" --(turns|messages|warmup) \\d+", "").split(" ", -1);
+
+        assertThat(run(words)).as("%s%s", out, err).isEqualTo(ExitCode.DONE);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    static List<String> commandsOfThePage() throws IOException {
+        var start = "./trijet bench turns ";
+        return Files.readAllLines(SourceTree.root().resolve("docs/performance.md")).stream()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
+    }
+
     private int run(String... subjects) throws Exception {
         Programs.useBuild();
-        var words = new ArrayList<>(List.of("--turns=2", "--messages=2000", "--warmup=0", "-o", "json"));
+        var words = new ArrayList<>(List.of("--turns=2", "--messages=2048", "--warmup=0", "-o", "json"));
         words.add("--data=" + directory);
         words.addAll(List.of(subjects));
         return CommandLineProgram.parserOf(new TurnsCommand())

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.MalformedFrameException;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.body.BrokerAddresses;
+import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.body.TopicRoute;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Leads the official client to a `FloorServer`: it answers every request with one route, in which each log is a
+/// broker name. It runs in the client's process, so its CPU time is not the floor's. Thread-safe.
+final class FloorNameServer implements AutoCloseable {
+    private static final int READ_AND_WRITE = 6;
+
+    private final ServerSocketChannel listener;
+    private final Response route;
+
+    private FloorNameServer(ServerSocketChannel listener, TopicRoute route) {
+        this.listener = listener;
+        this.route = Response.ok(route.encode());
+    }
+
+    /// `queues` is the number for each log.
+    static FloorNameServer start(FloorProcess floor, int queues) throws ClusterException {
+        try {
+            var route = route(floor, queues);
+            var server = new FloorNameServer(FloorServer.listen(), route);
+            Thread.ofVirtual().name("floor-name-server").start(server::accept);
+            return server;
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "the floor's name server did not start: " + e.getMessage(), "check the limit of open files", e);
+        }
+    }
+
+    private static TopicRoute route(FloorProcess floor, int queues) throws IOException {
+        var brokers = new ArrayList<BrokerAddresses>();
+        var counts = new ArrayList<QueueCounts>();
+        for (var log : floor.logs()) {
+            var name = "log-" + brokers.size();
+            var address = address(FloorServer.readCount(log, ByteBuffer.allocate(Long.BYTES)));
+            brokers.add(new BrokerAddresses("floor", name, new TreeMap<>(Map.of(0L, address))));
+            counts.add(new QueueCounts(name, queues, queues, READ_AND_WRITE, 0));
+        }
+        return new TopicRoute(brokers, counts, Optional.empty());
+    }
+
+    String address() {
+        return address(listener.socket().getLocalPort());
+    }
+
+    private static String address(long port) {
+        return InetAddress.getLoopbackAddress().getHostAddress() + ":" + port;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                var client = listener.accept();
+                Thread.ofVirtual().start(() -> serve(client));
+            }
+        } catch (IOException _) {
+            // It was closed. After any other failure the client reports that it has no route.
+        }
+    }
+
+    private void serve(SocketChannel client) {
+        try (client) {
+            var in = new DataInputStream(client.socket().getInputStream());
+            while (true) {
+                int declared = in.readInt();
+                var bytes = ByteBuffer.allocate(FrameCodec.frameBytes(declared, Limits.DEFAULT));
+                in.readFully(bytes.putInt(declared).array(), Integer.BYTES, declared);
+                var request = FrameCodec.decode(MemorySegment.ofArray(bytes.array()), Limits.DEFAULT);
+                var response = FrameCodec.encodeResponse(request, route);
+                FloorServer.writeAll(client, ByteBuffer.wrap(response.toArray(ValueLayout.JAVA_BYTE)));
+            }
+        } catch (IOException | MalformedFrameException _) {
+            // The client has left, or reports the closed connection.
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            listener.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.harness.cluster.CleanUp;
+import io.trijet.harness.cluster.ClusterDirectory;
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.machine.BackgroundCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A running `FloorServer` with its temporary directory. `logs` are the connections that it made, one for each log.
+record FloorProcess(Path directory, BackgroundCommand server, CleanUp removal, List<SocketChannel> logs)
+        implements AutoCloseable {
+    private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
+    private static final Duration LOOK = Duration.ofMillis(200);
+
+    static FloorProcess start(Path below, FloorOptions options) throws ClusterException {
+        var directory = TemporaryCluster.place(below, "trijet-floor-");
+        TemporaryCluster.create(directory);
+        var removal = CleanUp.of("remove-floor", () -> remove(directory));
+        try (var listener = FloorServer.listen()) {
+            var output = directory.resolve("log");
+            var server =
+                    BackgroundCommand.start(output, command(listener.socket().getLocalPort(), directory, options));
+            var logs = new ArrayList<SocketChannel>();
+            while (logs.size() < options.logs()) logs.add(accept(listener, server.process(), output));
+            return new FloorProcess(directory, server, removal, List.copyOf(logs));
+        } catch (IOException e) {
+            removal.close();
+            throw new ClusterException(
+                    "the floor program did not start: " + e.getMessage(),
+                    "it needs " + options.logs() * FloorServer.MEBIBYTES_PER_LOG + " MiB in " + below,
+                    e);
+        }
+    }
+
+    /// Fails with the program's output as soon as it has exited, and ends a program that does not connect in time.
+    static SocketChannel accept(ServerSocketChannel listener, Process server, Path log) throws IOException {
+        listener.socket().setSoTimeout((int) LOOK.toMillis());
+        for (long look = 0; look < STARTS_WITHIN.dividedBy(LOOK) && server.isAlive(); look++) {
+            try {
+                return listener.socket().accept().getChannel().setOption(StandardSocketOptions.TCP_NODELAY, true);
+            } catch (SocketTimeoutException _) {
+                // It is still starting, or has exited.
+            }
+        }
+        server.destroyForcibly();
+        throw new IOException(Files.readString(log).lines().findFirst().orElse("it did not connect"));
+    }
+
+    private static List<String> command(int port, Path directory, FloorOptions options) {
+        var command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx32m",
+                "-XX:MaxDirectMemorySize=192m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FloorServer.class.getName(),
+                Integer.toString(port),
+                directory.toString()));
+        command.addAll(options.arguments());
+        return command;
+    }
+
+    /// The server, to be measured. Closing the target does not end it.
+    BenchTarget target(String nameServers) {
+        var brokers = Map.of("floor", server.process().pid());
+        var description = logs.size() == 1 ? "floor" : "floor with " + logs.size() + " logs";
+        return new BenchTarget(
+                nameServers,
+                "",
+                brokers,
+                description,
+                LoadUser.ITSELF,
+                Optional.empty(),
+                Optional.of(directory),
+                () -> {});
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.end();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            removal.close();
+        }
+    }
+
+    private static void remove(Path directory) {
+        try {
+            ClusterDirectory.deleteTree(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.bench;
+
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.ResultCodec;
+import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.name.Language;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/// The least that the official client needs from a broker: for each request on one connection, the same successful
+/// response with the request's opaque. It reads nothing else of the JSON header. Not thread-safe.
+final class FloorResponses {
+    private static final byte[] OPAQUE = "\"opaque\":".getBytes(StandardCharsets.US_ASCII);
+    private static final int RESPONSE_OPAQUE_AT = FrameCodec.PREFIX_BYTES + 5;
+    private static final int HEADER_LENGTH_MASK = 0xFFFFFF;
+    private static final byte[] RESPONSE = response();
+
+    /// Prefix and header of the current request, as far as they have arrived.
+    private final ByteBuffer head = ByteBuffer.allocate(1 << 16).limit(FrameCodec.PREFIX_BYTES);
+
+    private ByteBuffer responses = ByteBuffer.allocateDirect(1 << 12);
+    private int bodyLeft;
+
+    /// As Trijet's to one message, so that the client has the same work.
+    private static byte[] response() {
+        var id = "7F000001" + "0".repeat(24);
+        var sent = new Result.Sent(0, null, 0, 0, List.of(MessageId.parse(id)), id, null);
+        var fields = ResultCodec.write(sent).fields();
+        return FrameCodec.encode(new Frame(
+                        HeaderEncoding.ROCKETMQ,
+                        0,
+                        Language.JAVA,
+                        FrameCodec.VERSION,
+                        0,
+                        Frame.RESPONSE,
+                        null,
+                        fields,
+                        Response.NO_BODY))
+                .toArray(ValueLayout.JAVA_BYTE);
+    }
+
+    /// The responses to the requests that end in `received`. They are valid until the next call.
+    ByteBuffer to(ByteBuffer received) {
+        responses.clear();
+        while (received.hasRemaining()) {
+            if (head.hasRemaining()) readHead(received);
+            int skipped = Math.min(bodyLeft, received.remaining());
+            received.position(received.position() + skipped);
+            bodyLeft -= skipped;
+            if (!head.hasRemaining() && bodyLeft == 0) respond();
+        }
+        return responses.flip();
+    }
+
+    private void readHead(ByteBuffer received) {
+        int bytes = Math.min(head.remaining(), received.remaining());
+        received.get(head.array(), head.position(), bytes);
+        if (head.position(head.position() + bytes).hasRemaining()) return;
+        int headerBytes = head.getInt(Integer.BYTES) & HEADER_LENGTH_MASK;
+        if (head.limit() == FrameCodec.PREFIX_BYTES) head.limit(FrameCodec.PREFIX_BYTES + headerBytes);
+        else bodyLeft = head.getInt(0) - Integer.BYTES - headerBytes;
+    }
+
+    private void respond() {
+        if (responses.remaining() < RESPONSE.length)
+            responses = ByteBuffer.allocateDirect(2 * responses.capacity()).put(responses.flip());
+        int at = responses.position();
+        responses.put(RESPONSE).putInt(at + RESPONSE_OPAQUE_AT, opaque());
+        head.clear().limit(FrameCodec.PREFIX_BYTES);
+    }
+
+    /// It stands near the end, because the client sorts the members by name.
+    private int opaque() {
+        var bytes = head.array();
+        int at = head.limit();
+        while (bytes[at - 1] != ':' || !Arrays.equals(bytes, at - OPAQUE.length, at, OPAQUE, 0, OPAQUE.length)) at--;
+        int opaque = 0;
+        for (; bytes[at] >= '0' && bytes[at] <= '9'; at++) opaque = 10 * opaque + bytes[at] - '0';
+        return opaque;
+    }
+}
