@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 
@@ -16,12 +17,12 @@ import java.util.ArrayDeque;
 final class KeyEntries {
     static final int BYTES = 32;
 
-    /// A row in memory holds: hash, record, position, store time.
-    private static final int WORDS = 4;
+    /// A row in memory holds: hash, position, store time, distance.
+    static final int WORDS = 4;
+
     private static final int POSITION = 8;
     private static final int MILLIS = 16;
     private static final int DISTANCE = 24;
-    private static final int CHECK = 28;
 
     private final LongRows rows = new LongRows(WORDS, new ArrayDeque<>());
 
@@ -30,7 +31,7 @@ final class KeyEntries {
     }
 
     void add(long hash, long record, long position, long storeMillis) {
-        rows.add(hash, record, position, storeMillis);
+        rows.add(hash, position, storeMillis, position - record);
     }
 
     long hash(int index) {
@@ -38,15 +39,15 @@ final class KeyEntries {
     }
 
     long record(int index) {
-        return rows.get(index, 1);
+        return rows.get(index, 1) - rows.get(index, 3);
     }
 
     long storeMillis(int index) {
-        return rows.get(index, 3);
+        return rows.get(index, 2);
     }
 
     KeyIndex.Hit hit(int index) {
-        return new KeyIndex.Hit(record(index), rows.get(index, 2), storeMillis(index));
+        return new KeyIndex.Hit(record(index), rows.get(index, 1), storeMillis(index));
     }
 
     void dropFirst(int dropped) {
@@ -57,15 +58,17 @@ final class KeyEntries {
         rows.cutTo(remaining);
     }
 
-    /// Writes one entry to slot `slot` of `target`.
-    void copyTo(MemorySegment target, long slot, int index) {
-        long at = slot * BYTES;
-        var hit = hit(index);
-        target.set(RunFile.LONG, at, hash(index));
-        target.set(RunFile.LONG, at + POSITION, hit.position());
-        target.set(RunFile.LONG, at + MILLIS, hit.storeMillis());
-        target.set(RunFile.INT, at + DISTANCE, (int) (hit.position() - hit.record()));
-        target.set(RunFile.INT, at + CHECK, check(target, at));
+    /// Writes the entries `order[from]` to `order[end - 1]` to `out`. They lie all over memory, so they are first
+    /// fetched in a loop of their own, in which the processor waits for many at once.
+    void writeTo(RunWriter out, int[] order, int from, int end) throws IOException {
+        var words = new long[(end - from) * WORDS];
+        for (int slot = from; slot < end; slot++) rows.copyRow(order[slot], words, (slot - from) * WORDS);
+        for (int at = 0; at < words.length; at += WORDS) {
+            int distance = (int) words[at + 3];
+            words[at + 3] = (long) distance << 32
+                    | Integer.toUnsignedLong(check(words[at], words[at + 1], words[at + 2], distance));
+        }
+        out.put(words, words.length);
     }
 
     static long hash(MemorySegment source, long slot) {
@@ -81,15 +84,18 @@ final class KeyEntries {
 
     /// False if an entry is damaged.
     static boolean isSound(MemorySegment source, long slot) {
-        long at = slot * BYTES;
-        return source.get(RunFile.INT, at + CHECK) == check(source, at);
+        var words = new long[WORDS];
+        MemorySegment.copy(source, RunFile.LONG, slot * BYTES, words, 0, WORDS);
+        return isSound(words, 0);
     }
 
-    private static int check(MemorySegment source, long at) {
-        long mixed = source.get(RunFile.LONG, at);
-        mixed = KeyIndex.mix(mixed ^ source.get(RunFile.LONG, at + POSITION));
-        mixed = KeyIndex.mix(mixed ^ source.get(RunFile.LONG, at + MILLIS));
-        mixed = KeyIndex.mix(mixed ^ source.get(RunFile.INT, at + DISTANCE));
-        return (int) mixed;
+    /// The same for an entry that was read as words, and begins at `at`.
+    static boolean isSound(long[] words, int at) {
+        long last = words[at + 3];
+        return (int) last == check(words[at], words[at + 1], words[at + 2], (int) (last >> 32));
+    }
+
+    private static int check(long hash, long position, long storeMillis, int distance) {
+        return (int) KeyIndex.mix(KeyIndex.mix(KeyIndex.mix(hash ^ position) ^ storeMillis) ^ distance);
     }
 }

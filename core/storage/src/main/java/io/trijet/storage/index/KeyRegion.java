@@ -2,7 +2,6 @@
 package io.trijet.storage.index;
 
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,10 +9,16 @@ import java.util.List;
 /// entries.
 final class KeyRegion {
     private static final int PIECE_BYTES = 1 << 14;
+    /// Buckets, or entries, that are collected in an array and then converted together.
+    private static final int BATCH = 64;
 
     private final RunWriter directory;
     private final RunWriter entries;
     private final int end;
+    private final int[] firstSlots = new int[BATCH];
+    private final long[] words = new long[BATCH * KeyEntries.WORDS];
+    private int slotCount;
+    private int wordCount;
     private int slot;
 
     private KeyRegion(RunWriter directory, RunWriter entries, int first, int end) throws IOException {
@@ -40,19 +45,35 @@ final class KeyRegion {
 
     /// The directory has the first slot of each bucket.
     void nextBucket() throws IOException {
-        directory.next(4).set(RunFile.INT, 0, slot);
+        if (slotCount == firstSlots.length) putSlots();
+        firstSlots[slotCount++] = slot;
     }
 
-    void add(MemorySegment entry) throws IOException {
+    /// Adds the entry that begins at `at` in `source`.
+    void add(long[] source, int at) throws IOException {
         if (slot == end) throw changed();
-        entries.next(KeyEntries.BYTES).copyFrom(entry);
+        if (wordCount == words.length) putWords();
+        System.arraycopy(source, at, words, wordCount, KeyEntries.WORDS);
+        wordCount += KeyEntries.WORDS;
         slot++;
     }
 
     void end() throws IOException {
         if (slot != end) throw changed();
+        putSlots();
+        putWords();
         directory.end();
         entries.end();
+    }
+
+    private void putSlots() throws IOException {
+        directory.put(firstSlots, 0, slotCount);
+        slotCount = 0;
+    }
+
+    private void putWords() throws IOException {
+        entries.put(words, wordCount);
+        wordCount = 0;
     }
 
     private static IOException changed() {

@@ -4,16 +4,24 @@ package io.trijet.storage.index;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/// One run of the key index that is being merged, read sequentially.
+/// One run of the key index that is being merged, read sequentially. Its bytes are converted a window at a time,
+/// because an array is much cheaper to access than a memory segment.
 final class KeySource {
+    private static final int WINDOW_BYTES = 1 << 14;
+
     private final KeyRun run;
-    private final Window directory;
-    private final Window entries;
+    private final MemorySegment bytes = MemorySegment.ofArray(new byte[WINDOW_BYTES]);
+    private final int[] directory = new int[WINDOW_BYTES / Integer.BYTES];
+    private final long[] words = new long[WINDOW_BYTES / Long.BYTES];
+
+    // The parts of the directory and of the entries that were read last.
+    private int firstBucket;
+    private int endBucket;
+    private int firstEntry;
+    private int endEntry;
 
     KeySource(KeyRun run) {
         this.run = run;
-        this.directory = new Window(run.file());
-        this.entries = new Window(run.file());
     }
 
     int buckets() {
@@ -24,45 +32,44 @@ final class KeySource {
         return run.count();
     }
 
-    int firstSlot(int number) throws IOException {
-        int first = directory.at(4L * number, 4).get(RunFile.INT, 0);
-        return Math.clamp(first, 0, run.count());
+    int firstSlot(int bucket) throws IOException {
+        if (bucket < firstBucket || bucket >= endBucket) readDirectory(bucket);
+        return Math.clamp(directory[bucket - firstBucket], 0, run.count());
     }
 
-    MemorySegment entry(int at) throws IOException {
-        return entries.at(run.entryAt(at), KeyEntries.BYTES);
+    /// Makes an entry available, and returns where it begins in `words`.
+    int load(int slot) throws IOException {
+        if (slot < firstEntry || slot >= endEntry) readEntries(slot);
+        return (slot - firstEntry) * KeyEntries.WORDS;
     }
 
-    /// The part of a run's data that was read last.
-    private static final class Window {
-        private static final int BYTES = 1 << 14;
+    long[] words() {
+        return words;
+    }
 
-        private final RunFile file;
-        private final MemorySegment bytes = MemorySegment.ofArray(new byte[BYTES]);
-        private long from;
-        private long until;
+    private void readDirectory(int bucket) throws DamagedRunException {
+        int count = Math.min(directory.length, run.buckets() + 1 - bucket);
+        MemorySegment.copy(read(4L * bucket, 4 * count), RunFile.INT, 0, directory, 0, count);
+        firstBucket = bucket;
+        endBucket = bucket + count;
+    }
 
-        Window(RunFile file) {
-            this.file = file;
-        }
+    private void readEntries(int slot) throws DamagedRunException {
+        int count = Math.min(WINDOW_BYTES / KeyEntries.BYTES, run.count() - slot);
+        var read = read(run.entryAt(slot), count * KeyEntries.BYTES);
+        MemorySegment.copy(read, RunFile.LONG, 0, words, 0, count * KeyEntries.WORDS);
+        firstEntry = slot;
+        endEntry = slot + count;
+    }
 
-        MemorySegment at(long offset, int length) throws IOException {
-            if (offset < from || offset + length > until) {
-                from = offset;
-                until = Math.min(offset + BYTES, file.dataBytes());
-                read();
-            }
-            return bytes.asSlice(offset - from, length);
-        }
-
-        /// A file that cannot be read must not keep the others from being merged.
-        private void read() throws DamagedRunException {
-            try {
-                file.read(from, bytes.asSlice(0, until - from));
-            } catch (IOException e) {
-                until = from;
-                throw new DamagedRunException(file, String.valueOf(e.getMessage()));
-            }
+    /// A file that cannot be read must not keep the others from being merged.
+    private MemorySegment read(long offset, int length) throws DamagedRunException {
+        try {
+            var target = bytes.asSlice(0, length);
+            run.file().read(offset, target);
+            return target;
+        } catch (IOException e) {
+            throw new DamagedRunException(run.file(), String.valueOf(e.getMessage()));
         }
     }
 }

@@ -37,6 +37,12 @@ final class LongRows {
         return blocks.get(at / BLOCK)[at % BLOCK * width + word];
     }
 
+    void copyRow(int row, long[] target, int targetAt) {
+        int at = begin + row;
+        var block = blocks.get(at / BLOCK);
+        for (int word = 0; word < width; word++) target[targetAt + word] = block[at % BLOCK * width + word];
+    }
+
     void add(long first, long second, long third) {
         var block = blockOfNext();
         int at = (begin + count++) % BLOCK * width;

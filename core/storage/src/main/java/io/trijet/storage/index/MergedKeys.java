@@ -62,7 +62,7 @@ final class MergedKeys implements RunFile.Content {
     public boolean write(RunWriter out) throws IOException {
         if (bucket == width) return readBack(out);
         for (int looked = 0; looked < PIECE_ENTRIES && bucket < width; looked++) {
-            if (slot < end) look(sources.get(source - 1).entry(slot++));
+            if (slot < end) look(sources.get(source - 1), slot++);
             else if (source < sources.size()) enter(sources.get(source++));
             else nextBucket(out);
         }
@@ -75,12 +75,14 @@ final class MergedKeys implements RunFile.Content {
         end = run.firstSlot(there + 1);
     }
 
-    private void look(MemorySegment entry) throws IOException {
-        int there = KeyRun.bucket(KeyEntries.hash(entry, 0), buckets);
-        if ((there & (width - 1)) != bucket || !KeyEntries.isSound(entry, 0)) return;
+    private void look(KeySource run, int entry) throws IOException {
+        int at = run.load(entry);
+        var words = run.words();
+        int there = KeyRun.bucket(words[at], buckets);
+        if ((there & (width - 1)) != bucket || !KeyEntries.isSound(words, at)) return;
         int region = there / width;
         if (regions.isEmpty()) counts[region]++;
-        else regions.get(region).add(entry);
+        else regions.get(region).add(words, at);
     }
 
     private void nextBucket(RunWriter out) throws IOException {

@@ -52,9 +52,7 @@ final class PendingKeys implements RunFile.Content {
 
     private int writeDirectory(int end, RunWriter out) throws IOException {
         if (listed == 0) for (int bucket = 0; bucket < buckets; bucket++) slots[bucket + 1] += slots[bucket];
-        var directory = out.next((end - listed) * 4);
-        for (int bucket = listed; bucket < end; bucket++)
-            directory.set(RunFile.INT, 4L * (bucket - listed), slots[bucket]);
+        out.put(slots, listed, end - listed);
         return end;
     }
 
@@ -64,8 +62,7 @@ final class PendingKeys implements RunFile.Content {
     }
 
     private int writeEntries(int end, RunWriter out) throws IOException {
-        var entries = out.next((end - written) * KeyEntries.BYTES);
-        for (int slot = written; slot < end; slot++) from.copyTo(entries, slot - written, order[slot]);
+        from.writeTo(out, order, written, end);
         return end;
     }
 

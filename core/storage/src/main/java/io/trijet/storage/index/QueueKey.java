@@ -16,6 +16,18 @@ public record QueueKey(String topic, int queueId) implements Comparable<QueueKey
         return byTopic != 0 ? byTopic : Integer.compare(queueId, other.queueId);
     }
 
+    /// Written out, like `hashCode`: the generated methods are so large that the JIT compiler stops inlining in
+    /// their callers, which run for every message.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof QueueKey key && queueId == key.queueId && topic.equals(key.topic);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * topic.hashCode() + queueId;
+    }
+
     @Override
     public String toString() {
         return topic + "/" + queueId;

@@ -46,9 +46,23 @@ final class RunWriter {
 
     /// Space for the next `bytes` of the data, at most a piece, all zero. Fill it before the next call.
     MemorySegment next(int bytes) throws IOException {
+        return room(bytes).fill((byte) 0);
+    }
+
+    /// Adds the first `count` of `words`, at most a piece.
+    void put(long[] words, int count) throws IOException {
+        MemorySegment.copy(words, 0, room(count * Long.BYTES), RunFile.LONG, 0, count);
+    }
+
+    /// Adds `count` of `numbers`, at most a piece.
+    void put(int[] numbers, int from, int count) throws IOException {
+        MemorySegment.copy(numbers, from, room(count * Integer.BYTES), RunFile.INT, 0, count);
+    }
+
+    private MemorySegment room(int bytes) throws IOException {
         if (filled + bytes > piece.byteSize()) write();
         filled += bytes;
-        return piece.asSlice(filled - bytes, bytes).fill((byte) 0);
+        return piece.asSlice(filled - bytes, bytes);
     }
 
     private void write() throws IOException {

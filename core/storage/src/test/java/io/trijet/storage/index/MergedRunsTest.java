@@ -17,6 +17,8 @@ import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +97,30 @@ final class MergedRunsTest {
             assertThat(isSound("keys", KeyRun::dataBytes, name)).as(name).isTrue();
         for (var name : files("queues").names())
             assertThat(isSound("queues", QueueTable::dataBytes, name)).as(name).isTrue();
+    }
+
+    /// Each run is several times the buffers that it is read and written through.
+    @Test
+    void large_runs_of_keys_are_merged_into_the_bytes_of_the_released_format() throws IOException {
+        int perRun = 40_000;
+        int count = (FEW + 1) * perRun;
+        var keys = KeyIndex.open(context(), new IndexConfig(perRun, 1 << 30), failures::add);
+        for (int message = 0; message < count; message++) {
+            keys.append("topic#" + message, 100L * message, 100L * message + 32, 1000 + message);
+            if ((message + 1) % 1_000 != 0) continue;
+            keys.fedTo(100L * (message + 1));
+            settle();
+        }
+        keys.flush();
+
+        assertThat(node.meter().count(StorageMetric.INDEX_RUNS_MERGED)).isEqualTo(MergeRule.FANOUT);
+        for (int message = 0; message < count; message += 997)
+            assertThat(keys.query("topic#" + message, 2, 0, Long.MAX_VALUE))
+                    .containsExactly(new KeyIndex.Hit(100L * message, 100L * message + 32, 1000 + message));
+        var checksum = new CRC32C();
+        for (var name : new TreeSet<>(files("keys").names()))
+            checksum.update(files("keys").bytes(name));
+        assertThat(checksum.getValue()).isEqualTo(1_301_736_838L);
     }
 
     private boolean isSound(String index, RunFile.Layout layout, String name) throws IOException {
