@@ -86,17 +86,8 @@ final class ByteSink {
     }
 
     void putUtf8(String text) {
-        int length = text.length();
-        reserve(length);
-        for (int i = 0; i < length; i++) {
-            char c = text.charAt(i);
-            if (c >= 0x80) {
-                var rest = text.substring(i).getBytes(StandardCharsets.UTF_8);
-                put(rest, 0, rest.length);
-                return;
-            }
-            bytes[size++] = (byte) c;
-        }
+        var utf8 = text.getBytes(StandardCharsets.UTF_8);
+        put(utf8, 0, utf8.length);
     }
 
     /// Writes one code point as UTF-8.

@@ -26,6 +26,8 @@ public final class ResultCodec {
     /// A field of ours: the entries of a batch of acknowledgements whose handles are spent, as bits in Base64.
     private static final String SPENT = "trijetSpent";
 
+    private static final Fields OF_EVERY_SEND = Fields.of("MSG_REGION", REGION, "TRACE_ON", "true");
+
     private ResultCodec() {}
 
     public static Response write(Result result) {
@@ -64,8 +66,7 @@ public final class ResultCodec {
                 .add("msgId", text)
                 .add("queueId", sent.queueId())
                 .add("queueOffset", sent.queueOffset())
-                .add("MSG_REGION", REGION)
-                .add("TRACE_ON", "true");
+                .addAll(OF_EVERY_SEND);
         if (sent.transactionId() != null) fields.add("transactionId", sent.transactionId());
         if (sent.recallHandle() != null) fields.add("recallHandle", sent.recallHandle());
         return new Response(sent.code(), sent.remark(), fields.build(), Response.NO_BODY);

@@ -18,7 +18,7 @@ public record MessageId(WireHost storeHost, long physicalOffset) {
     }
 
     public static String encode(WireHost storeHost, long physicalOffset) {
-        return storeHost.toHex() + HEX.toHexDigits(storeHost.port()) + HEX.toHexDigits(physicalOffset);
+        return storeHost.toHexWithPort() + HEX.toHexDigits(physicalOffset);
     }
 
     /// Throws `IllegalArgumentException` if the text is no such id.

@@ -4,6 +4,7 @@ package io.trijet.protocol.message;
 import io.trijet.environment.Address;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /// An IP address and port in the encoding of messages and message ids. Created once per connection.
 public final class WireHost {
@@ -11,8 +12,12 @@ public final class WireHost {
     static final int IPV6_BYTES = 16;
     static final int MAX_PORT = 65_535;
 
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
     private final byte[] ip;
     private final int port;
+    /// Null until it is needed. Threads that race compute the same text.
+    private @Nullable String hexWithPort;
 
     WireHost(byte[] ip, int port) {
         if (port < 0 || port > MAX_PORT) throw new IllegalArgumentException("port must be 0 to 65535, was " + port);
@@ -64,6 +69,13 @@ public final class WireHost {
     }
 
     String toHex() {
-        return HexFormat.of().withUpperCase().formatHex(ip);
+        return HEX.formatHex(ip);
+    }
+
+    /// The start of every message id of this store host.
+    String toHexWithPort() {
+        var known = hexWithPort;
+        if (known == null) hexWithPort = known = toHex() + HEX.toHexDigits(port);
+        return known;
     }
 }
