@@ -2,7 +2,6 @@
 package io.trijet.runtime;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -75,12 +74,11 @@ final class MemberConnection extends ByteToMessageDecoder {
                 this::endSilent);
     }
 
-    /// With a small heap, Netty's default allocator takes each buffer above 16 KiB from the system and zeroes it.
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         ctx.channel()
                 .config()
-                .setAllocator(PooledByteBufAllocator.DEFAULT)
+                .setAllocator(SocketWriter.BUFFERS)
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
                                 .maxMessagesPerRead(READS_PER_PASS));

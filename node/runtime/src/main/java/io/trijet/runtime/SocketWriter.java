@@ -2,6 +2,8 @@
 package io.trijet.runtime;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.lang.foreign.MemorySegment;
@@ -20,6 +22,10 @@ import org.slf4j.LoggerFactory;
 /// `CHUNK`; long bodies are sent without a copy. Has no limit of its own: the owner checks `queuedBytes`
 /// before adding.
 public final class SocketWriter {
+    /// The allocator for busy connections. With a small heap, Netty's default one takes each buffer above 16 KiB
+    /// from the system and zeroes it.
+    public static final ByteBufAllocator BUFFERS = PooledByteBufAllocator.DEFAULT;
+
     /// A full buffer is passed to the channel, and a new one begun.
     static final int CHUNK = 64 * 1024;
 

@@ -15,6 +15,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
+import io.trijet.runtime.SocketWriter;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.PortTls;
@@ -216,6 +217,7 @@ public final class Listener implements AutoCloseable {
     private void accept(Channel channel, FrameHandler own) {
         var ofLoop = clients.get(channel.eventLoop());
         if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
+        channel.config().setAllocator(SocketWriter.BUFFERS);
         var outbox = loops.outbox(channel);
         var connection = new NettyConnection(channel, outbox);
         connections.add(connection);
