@@ -13,6 +13,7 @@ import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.wire.ClusterFingerprint;
 import java.lang.foreign.MemorySegment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -212,7 +213,8 @@ public final class FailureDetector {
         judge(now);
         publish();
         afterLook.forEach(Runnable::run);
-        long next = HeartbeatSchedule.after(now, config.heartbeat().dividedBy(2));
+        long next =
+                HeartbeatSchedule.after(now, Duration.ofNanos(config.heartbeat().toNanos() / 2));
         lane.at(next, () -> tick(next));
     }
 
