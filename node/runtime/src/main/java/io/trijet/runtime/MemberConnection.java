@@ -78,7 +78,7 @@ final class MemberConnection extends ByteToMessageDecoder {
     public void handlerAdded(ChannelHandlerContext ctx) {
         ctx.channel()
                 .config()
-                .setAllocator(SocketWriter.BUFFERS)
+                .setAllocator(SocketWriter.ALLOCATOR)
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
                                 .maxMessagesPerRead(READS_PER_PASS));

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 /// `CHUNK`; long bodies are sent without a copy. Has no limit of its own: the owner checks `queuedBytes`
 /// before adding.
 public final class SocketWriter {
-    /// The allocator for busy connections. With a small heap, Netty's default one takes each buffer above 16 KiB
-    /// from the system and zeroes it.
-    public static final ByteBufAllocator BUFFERS = PooledByteBufAllocator.DEFAULT;
+    /// For connections of members and remoting clients. With a small heap, Netty's default allocator takes each
+    /// buffer above 16 KiB from the system and zeroes it.
+    public static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
 
     /// A full buffer is passed to the channel, and a new one begun.
     static final int CHUNK = 64 * 1024;
@@ -67,10 +67,13 @@ public final class SocketWriter {
         return sent;
     }
 
-    /// Adds a copy of `bytes`.
+    /// Adds a copy of `bytes`, in pieces: one large buffer could take twice its size from the pool.
     public void add(MemorySegment bytes) {
-        if (bytes.byteSize() == 0 || isClosed()) return;
-        room(Math.toIntExact(bytes.byteSize())).writeBytes(bytes.asByteBuffer());
+        if (isClosed()) return;
+        for (long at = 0; at < bytes.byteSize(); at += CHUNK) {
+            int size = (int) Math.min(CHUNK, bytes.byteSize() - at);
+            room(size).writeBytes(bytes.asSlice(at, size).asByteBuffer());
+        }
     }
 
     /// Runs `task` on the channel's loop. If it fails, a frame may be incomplete, so the channel is closed. Any thread.

@@ -217,7 +217,7 @@ public final class Listener implements AutoCloseable {
     private void accept(Channel channel, FrameHandler own) {
         var ofLoop = clients.get(channel.eventLoop());
         if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
-        channel.config().setAllocator(SocketWriter.BUFFERS);
+        channel.config().setAllocator(SocketWriter.ALLOCATOR);
         var outbox = loops.outbox(channel);
         var connection = new NettyConnection(channel, outbox);
         connections.add(connection);
