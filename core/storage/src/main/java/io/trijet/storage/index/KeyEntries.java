@@ -17,7 +17,8 @@ import java.util.ArrayDeque;
 final class KeyEntries {
     static final int BYTES = 32;
 
-    /// A row in memory holds: hash, position, store time, distance.
+    /// An entry has four words, in memory and on disk: hash, position, store time and distance. On disk the distance
+    /// shares its word with the check.
     static final int WORDS = 4;
 
     private static final int POSITION = 8;

@@ -17,7 +17,7 @@ final class KeyRegion {
     private final int end;
     private final int[] firstSlots = new int[BATCH];
     private final long[] words = new long[BATCH * KeyEntries.WORDS];
-    private int slotCount;
+    private int bucketCount;
     private int wordCount;
     private int slot;
 
@@ -45,8 +45,8 @@ final class KeyRegion {
 
     /// The directory has the first slot of each bucket.
     void nextBucket() throws IOException {
-        if (slotCount == firstSlots.length) putSlots();
-        firstSlots[slotCount++] = slot;
+        if (bucketCount == firstSlots.length) putSlots();
+        firstSlots[bucketCount++] = slot;
     }
 
     /// Adds the entry that begins at `at` in `source`.
@@ -67,8 +67,8 @@ final class KeyRegion {
     }
 
     private void putSlots() throws IOException {
-        directory.put(firstSlots, 0, slotCount);
-        slotCount = 0;
+        directory.put(firstSlots, 0, bucketCount);
+        bucketCount = 0;
     }
 
     private void putWords() throws IOException {

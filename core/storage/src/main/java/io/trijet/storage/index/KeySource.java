@@ -14,11 +14,11 @@ final class KeySource {
     private final int[] directory = new int[WINDOW_BYTES / Integer.BYTES];
     private final long[] words = new long[WINDOW_BYTES / Long.BYTES];
 
-    // The parts of the directory and of the entries that were read last.
+    // The buckets of the directory, and the slots of the entries, that were read last.
     private int firstBucket;
     private int endBucket;
-    private int firstEntry;
-    private int endEntry;
+    private int loadedFrom;
+    private int loadedUntil;
 
     KeySource(KeyRun run) {
         this.run = run;
@@ -39,8 +39,8 @@ final class KeySource {
 
     /// Makes an entry available, and returns where it begins in `words`.
     int load(int slot) throws IOException {
-        if (slot < firstEntry || slot >= endEntry) readEntries(slot);
-        return (slot - firstEntry) * KeyEntries.WORDS;
+        if (slot < loadedFrom || slot >= loadedUntil) readEntries(slot);
+        return (slot - loadedFrom) * KeyEntries.WORDS;
     }
 
     long[] words() {
@@ -58,8 +58,8 @@ final class KeySource {
         int count = Math.min(WINDOW_BYTES / KeyEntries.BYTES, run.count() - slot);
         var read = read(run.entryAt(slot), count * KeyEntries.BYTES);
         MemorySegment.copy(read, RunFile.LONG, 0, words, 0, count * KeyEntries.WORDS);
-        firstEntry = slot;
-        endEntry = slot + count;
+        loadedFrom = slot;
+        loadedUntil = slot + count;
     }
 
     /// A file that cannot be read must not keep the others from being merged.

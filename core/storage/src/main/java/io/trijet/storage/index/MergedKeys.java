@@ -62,7 +62,7 @@ final class MergedKeys implements RunFile.Content {
     public boolean write(RunWriter out) throws IOException {
         if (bucket == width) return readBack(out);
         for (int looked = 0; looked < PIECE_ENTRIES && bucket < width; looked++) {
-            if (slot < end) look(sources.get(source - 1), slot++);
+            if (slot < end) lookAtNext(sources.get(source - 1));
             else if (source < sources.size()) enter(sources.get(source++));
             else nextBucket(out);
         }
@@ -75,8 +75,8 @@ final class MergedKeys implements RunFile.Content {
         end = run.firstSlot(there + 1);
     }
 
-    private void look(KeySource run, int entry) throws IOException {
-        int at = run.load(entry);
+    private void lookAtNext(KeySource run) throws IOException {
+        int at = run.load(slot++);
         var words = run.words();
         int there = KeyRun.bucket(words[at], buckets);
         if ((there & (width - 1)) != bucket || !KeyEntries.isSound(words, at)) return;
