@@ -45,7 +45,9 @@ final class FloorNameServer implements AutoCloseable {
             return server;
         } catch (IOException e) {
             throw new ClusterException(
-                    "the floor's name server did not start: " + e.getMessage(), "check the limit of open files", e);
+                    "the floor did not start: " + floor.firstOutput().orElse(e.getMessage()),
+                    "check the free memory and the limit of open files",
+                    e);
         }
     }
 

@@ -25,13 +25,14 @@ record FloorProcess(Path directory, BackgroundCommand server, CleanUp removal, L
         implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(200);
+    private static final String OUTPUT = "log";
 
     static FloorProcess start(Path below, FloorOptions options) throws ClusterException {
         var directory = TemporaryCluster.place(below, "trijet-floor-");
         TemporaryCluster.create(directory);
         var removal = CleanUp.of("remove-floor", () -> remove(directory));
         try (var listener = FloorServer.listen()) {
-            var output = directory.resolve("log");
+            var output = directory.resolve(OUTPUT);
             var server =
                     BackgroundCommand.start(output, command(listener.socket().getLocalPort(), directory, options));
             var logs = new ArrayList<SocketChannel>();
@@ -72,6 +73,15 @@ record FloorProcess(Path directory, BackgroundCommand server, CleanUp removal, L
                 directory.toString()));
         command.addAll(options.arguments());
         return command;
+    }
+
+    /// The first line that the program printed, which is why it failed. Empty if there is none or it is unreadable.
+    Optional<String> firstOutput() {
+        try {
+            return Files.readString(directory.resolve(OUTPUT)).lines().findFirst();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /// The server, to be measured. Closing the target does not end it.

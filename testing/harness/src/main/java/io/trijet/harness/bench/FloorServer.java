@@ -92,7 +92,7 @@ public final class FloorServer {
         Thread.ofPlatform().name("harness").start(() -> awaitClose(harness));
     }
 
-    /// One after the other: a client has one connection to each broker.
+    /// Serves one connection at a time, since the client has only one to each broker.
     private void serveClients(ServerSocketChannel listener) {
         try (listener) {
             while (true) serve(listener.accept(), new FloorResponses()::to);
