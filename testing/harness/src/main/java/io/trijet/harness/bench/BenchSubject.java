@@ -99,7 +99,7 @@ record BenchSubject(String name, Product product, ClusterShape shape, Map<String
     private static int count(Map<String, String> keys, String key, int otherwise) {
         var value = take(keys, key, Integer.toString(otherwise));
         if (!value.matches("[0-9]{1,4}"))
-            throw new IllegalArgumentException(key + " must be a number, was '" + value + "'");
+            throw new IllegalArgumentException(key + " must be a number from 0 to 9999, was '" + value + "'");
         return Integer.parseInt(value);
     }
 

@@ -18,6 +18,11 @@ record FloorOptions(int logs, boolean isOfficial, int roundMillis) {
                 Integer.parseInt(words.get(0)), Boolean.parseBoolean(words.get(1)), Integer.parseInt(words.get(2)));
     }
 
+    String describe() {
+        var text = logs == 1 ? "floor" : "floor with " + logs + " logs";
+        return roundMillis == 0 ? text : text + ", at least " + roundMillis + " ms between fsyncs";
+    }
+
     List<String> arguments() {
         return List.of(Integer.toString(logs), Boolean.toString(isOfficial), Integer.toString(roundMillis));
     }

@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A running `FloorServer` with its temporary directory. `logs` are the connections that it made, one for each log.
-record FloorProcess(Path directory, BackgroundCommand server, CleanUp removal, List<SocketChannel> logs)
+record FloorProcess(
+        FloorOptions options, Path directory, BackgroundCommand server, CleanUp removal, List<SocketChannel> logs)
         implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -37,7 +38,7 @@ record FloorProcess(Path directory, BackgroundCommand server, CleanUp removal, L
                     BackgroundCommand.start(output, command(listener.socket().getLocalPort(), directory, options));
             var logs = new ArrayList<SocketChannel>();
             while (logs.size() < options.logs()) logs.add(accept(listener, server.process(), output));
-            return new FloorProcess(directory, server, removal, List.copyOf(logs));
+            return new FloorProcess(options, directory, server, removal, List.copyOf(logs));
         } catch (IOException e) {
             removal.close();
             throw new ClusterException(
@@ -87,7 +88,7 @@ record FloorProcess(Path directory, BackgroundCommand server, CleanUp removal, L
     /// The server, to be measured. Closing the target does not end it.
     BenchTarget target(String nameServers) {
         var brokers = Map.of("floor", server.process().pid());
-        var description = logs.size() == 1 ? "floor" : "floor with " + logs.size() + " logs";
+        var description = options.describe();
         return new BenchTarget(
                 nameServers,
                 "",

@@ -16,7 +16,9 @@ record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batc
         if (bodyBytes < 1 || bodyBytes > 4 << 20)
             throw new IllegalArgumentException("--size must be 1 to 4194304, was " + bodyBytes);
         if (batch < 1 || (long) batch * bodyBytes > 4 << 20)
-            throw new IllegalArgumentException("--batch must be at least 1 and a batch at most 4 MiB, was " + batch);
+            throw new IllegalArgumentException(
+                    "--batch must be at least 1, and --batch times --size at most 4 MiB, was " + batch + " times "
+                            + bodyBytes);
         if (inFlight < 1 || inFlight > 65_536)
             throw new IllegalArgumentException("--threads and --window must be 1 to 65536, was " + inFlight);
         if (perSecond < 0) throw new IllegalArgumentException("--rate must not be negative, was " + perSecond);

@@ -55,8 +55,8 @@ public final class TurnsCommand implements Callable<Integer> {
                 "rocketmq: one broker that does not wait for fsync; takes mode (raft is DLedger) and flush",
                 "kafka: three nodes, with Kafka's own producer",
                 "floor: a program that only receives, writes and fsyncs three times; takes broker-names (default: 1),"
-                        + " client (plain or official; default: plain) and round-ms, the least time between two"
-                        + " fsyncs of a log (default: 0)"
+                        + " client (official, or the default plain: bodies without a protocol) and round-ms, the least"
+                        + " time between two fsyncs of a log (default: 0)"
             })
     private List<String> words = List.of();
 
@@ -176,7 +176,8 @@ public final class TurnsCommand implements Callable<Integer> {
         var report = runs.get(index).measure(output.typed());
         double othersPercent = 100.0 * (othersNanos(runs, index) - othersBefore) / (System.nanoTime() - start);
         for (var run : runs) run.target().requireAlive();
-        if (!terms.equals(target.terms())) output.report(words.get(index) + " may have changed a leader in this turn");
+        if (!terms.equals(target.terms()))
+            output.report(words.get(index) + " may have changed a leader in this turn, which still counts");
         return new Turn(report, othersPercent);
     }
 

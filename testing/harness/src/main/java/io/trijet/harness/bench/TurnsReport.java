@@ -30,8 +30,14 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
     record Turn(BenchReport report, double othersPercent) {}
 
     private record Figure(String key, String title, Function<Turn, Optional<Double>> value) {
+        /// A turn that acknowledged nothing has no latency and no cost per message.
         static Figure of(String key, String title, ToDoubleFunction<BenchReport> value) {
-            return new Figure(key, title, turn -> Optional.of(value.applyAsDouble(turn.report)));
+            return new Figure(
+                    key,
+                    title,
+                    turn -> Optional.of(turn.report)
+                            .filter(report -> report.outcomes().acknowledged() > 0)
+                            .map(value::applyAsDouble));
         }
 
         static Figure of(WorkCount count) {
@@ -60,7 +66,7 @@ record TurnsReport(String command, List<Column> clusters, List<String> errors, B
                     "client CPU s per million",
                     turn -> turn.cpu().client().secondsPerMillion()));
     private static final Figure OTHERS = new Figure(
-            "othersPercent", "% of a core used by the idle clusters", turn -> Optional.of(turn.othersPercent));
+            "othersPercent", "% of a core used by the other clusters", turn -> Optional.of(turn.othersPercent));
     private static final List<Figure> ALL = Stream.of(
                     COMPARED.stream(), Stream.of(WorkCount.values()).map(Figure::of), Stream.of(OTHERS))
             .flatMap(figures -> figures)

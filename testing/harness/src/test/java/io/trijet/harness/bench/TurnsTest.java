@@ -70,6 +70,14 @@ final class TurnsTest {
     }
 
     @Test
+    void a_turn_that_acknowledged_nothing_has_no_figures_instead_of_zeros() {
+        var report = TurnsReport.of("bench turns", NAMES, List.of(List.of(turn(100, 10)), List.of(turn(0, 0))));
+
+        assertThat(report.clusters().getFirst().figures()).containsKeys("brokerCpu", "p99Millis");
+        assertThat(report.clusters().getLast().figures()).doesNotContainKeys("brokerCpu", "p99Millis");
+    }
+
+    @Test
     void a_figure_that_is_unknown_or_zero_in_one_turn_gives_no_result() {
         var first = List.of(turn(100, 10, Map.of("fsyncs", 7.0)), turn(100, 10));
         var second = List.of(turn(100, 5), turn(100, 0));
