@@ -202,9 +202,7 @@ public final class MessageCodec {
 
     public static MessageProperties properties(MemorySegment bytes, long at) {
         long lengthAt = propertiesLengthAt(bytes, at);
-        var encoded = new byte[bytes.get(SHORT, lengthAt)];
-        MemorySegment.copy(bytes, BYTE, lengthAt + 2, encoded, 0, encoded.length);
-        return MessageProperties.ofEncoded(encoded);
+        return MessageProperties.ofEncoded(bytes.asSlice(lengthAt + 2, bytes.get(SHORT, lengthAt)));
     }
 
     /// See `TagHash`.

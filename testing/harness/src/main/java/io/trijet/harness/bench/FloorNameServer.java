@@ -5,6 +5,7 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
+import io.trijet.protocol.Permission;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.QueueCounts;
@@ -26,8 +27,6 @@ import java.util.TreeMap;
 /// Leads the official client to a `FloorServer`: it answers every request with one route, in which each log is a
 /// broker name. It runs in the client's process, so its CPU time is not the floor's. Thread-safe.
 final class FloorNameServer implements AutoCloseable {
-    private static final int READ_AND_WRITE = 6;
-
     private final ServerSocketChannel listener;
     private final Response route;
 
@@ -58,7 +57,7 @@ final class FloorNameServer implements AutoCloseable {
             var name = "log-" + brokers.size();
             var address = address(FloorServer.readCount(log, ByteBuffer.allocate(Long.BYTES)));
             brokers.add(new BrokerAddresses("floor", name, new TreeMap<>(Map.of(0L, address))));
-            counts.add(new QueueCounts(name, queues, queues, READ_AND_WRITE, 0));
+            counts.add(new QueueCounts(name, queues, queues, Permission.READ_WRITE, 0));
         }
         return new TopicRoute(brokers, counts, Optional.empty());
     }

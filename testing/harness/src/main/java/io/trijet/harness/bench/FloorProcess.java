@@ -59,7 +59,7 @@ record FloorProcess(
             }
         }
         server.destroyForcibly();
-        throw new IOException(Files.readString(log).lines().findFirst().orElse("it did not connect"));
+        throw new IOException(firstLine(log).orElse("it did not connect"));
     }
 
     private static List<String> command(int port, Path directory, FloorOptions options) {
@@ -79,10 +79,14 @@ record FloorProcess(
     /// The first line that the program printed, which is why it failed. Empty if there is none or it is unreadable.
     Optional<String> firstOutput() {
         try {
-            return Files.readString(directory.resolve(OUTPUT)).lines().findFirst();
+            return firstLine(directory.resolve(OUTPUT));
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<String> firstLine(Path file) throws IOException {
+        return Files.readString(file).lines().findFirst();
     }
 
     /// The server, to be measured. Closing the target does not end it.

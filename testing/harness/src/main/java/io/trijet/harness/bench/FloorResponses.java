@@ -3,12 +3,14 @@ package io.trijet.harness.bench;
 
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.FrameHead;
 import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Language;
+import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +21,6 @@ import java.util.List;
 /// response with the request's opaque. It reads nothing else of the JSON header. Not thread-safe.
 final class FloorResponses {
     private static final byte[] OPAQUE = "\"opaque\":".getBytes(StandardCharsets.US_ASCII);
-    private static final int RESPONSE_OPAQUE_AT = FrameCodec.PREFIX_BYTES + 5;
-    private static final int HEADER_LENGTH_MASK = 0xFFFFFF;
     private static final byte[] RESPONSE = response();
 
     /// Prefix and header of the current request, as far as they have arrived.
@@ -64,16 +64,15 @@ final class FloorResponses {
         int bytes = Math.min(head.remaining(), received.remaining());
         received.get(head.array(), head.position(), bytes);
         if (head.position(head.position() + bytes).hasRemaining()) return;
-        int headerBytes = head.getInt(Integer.BYTES) & HEADER_LENGTH_MASK;
-        if (head.limit() == FrameCodec.PREFIX_BYTES) head.limit(FrameCodec.PREFIX_BYTES + headerBytes);
-        else bodyLeft = head.getInt(0) - Integer.BYTES - headerBytes;
+        if (head.limit() == FrameCodec.PREFIX_BYTES) head.limit(FrameHead.bytes(MemorySegment.ofArray(head.array())));
+        else bodyLeft = Integer.BYTES + head.getInt(0) - head.limit();
     }
 
     private void respond() {
         if (responses.remaining() < RESPONSE.length)
             responses = ByteBuffer.allocateDirect(2 * responses.capacity()).put(responses.flip());
         int at = responses.position();
-        responses.put(RESPONSE).putInt(at + RESPONSE_OPAQUE_AT, opaque());
+        responses.put(RESPONSE).putInt(at + SendTemplate.OPAQUE, opaque());
         head.clear().limit(FrameCodec.PREFIX_BYTES);
     }
 

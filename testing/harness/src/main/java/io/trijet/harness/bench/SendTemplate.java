@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 /// A send request that is encoded once; only the bytes that differ between messages are rewritten. The load generator
 /// therefore takes almost no CPU from the broker on the same machine.
 final class SendTemplate {
-    private static final int OPAQUE = FrameCodec.PREFIX_BYTES + 5;
+    /// Where a frame with a binary header has its opaque.
+    static final int OPAQUE = FrameCodec.PREFIX_BYTES + 5;
+
     private static final int ID_DIGITS = 32;
     /// No other part of the frame looks like it.
     private static final String ID_MARK = "?".repeat(ID_DIGITS);
