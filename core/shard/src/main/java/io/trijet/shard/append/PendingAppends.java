@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -97,24 +96,18 @@ public final class PendingAppends {
 
     private void grow() {
         int capacity = ends.length * 2;
-        ends = Arrays.copyOf(unrolled(ends), capacity);
-        deadlines = Arrays.copyOf(unrolled(deadlines), capacity);
-        var newSizes = new int[capacity];
-        var newWaiters = new AppendListener[capacity];
-        for (int i = 0; i < count; i++) {
-            newSizes[i] = sizes[slot(i)];
-            newWaiters[i] = waiters[slot(i)];
-        }
-        sizes = newSizes;
-        waiters = newWaiters;
+        int untilEnd = ends.length - head;
+        ends = unroll(ends, new long[capacity], untilEnd);
+        deadlines = unroll(deadlines, new long[capacity], untilEnd);
+        sizes = unroll(sizes, new int[capacity], untilEnd);
+        waiters = unroll(waiters, new AppendListener[capacity], untilEnd);
         head = 0;
     }
 
-    private long[] unrolled(long[] ring) {
-        var straight = new long[count];
-        int untilEnd = Math.min(count, ring.length - head);
-        System.arraycopy(ring, head, straight, 0, untilEnd);
-        System.arraycopy(ring, 0, straight, untilEnd, count - untilEnd);
-        return straight;
+    /// Copies a full ring to the start of a larger array.
+    private <A> A unroll(A ring, A larger, int untilEnd) {
+        System.arraycopy(ring, head, larger, 0, untilEnd);
+        System.arraycopy(ring, 0, larger, untilEnd, head);
+        return larger;
     }
 }

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PendingAppendsTest {
     private final List<String> reported = new ArrayList<>();
@@ -94,6 +97,25 @@ class PendingAppendsTest {
 
         assertThat(reported).hasSize((int) end);
         for (int i = 0; i < reported.size(); i++) assertThat(reported.get(i)).isEqualTo((i + 1) + " SAFE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 500, 1023})
+    void a_burst_grows_the_ring_wherever_its_head_is(int head) {
+        for (int end = 1; end <= head; end++) add(end, 0);
+        waiting.safe(head, _ -> {});
+
+        for (int end = head + 1; end <= 9_000; end++) add(end, end);
+        var deadlines = new ArrayList<Long>();
+        waiting.safe(9_000, deadlines::add);
+
+        assertThat(reported)
+                .isEqualTo(LongStream.rangeClosed(1, 9_000)
+                        .mapToObj(end -> end + " SAFE")
+                        .toList());
+        assertThat(deadlines)
+                .isEqualTo(LongStream.rangeClosed(head + 1, 9_000).boxed().toList());
+        assertThat(waiting.bytes()).isZero();
     }
 
     private void add(long end, long deadline) {
