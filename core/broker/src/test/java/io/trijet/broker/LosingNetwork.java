@@ -21,7 +21,8 @@ record LosingNetwork(Network network, BiPredicate<NodeId, String> isLost) implem
                 new LosingNetwork(usual.network(), isLost),
                 usual.randomness(),
                 usual.meter(),
-                usual.objects());
+                usual.objects(),
+                usual.memory());
     }
 
     @Override

@@ -16,8 +16,9 @@ public record Environment(
         Network network,
         RandomGenerator randomness,
         Meter meter,
-        Optional<ObjectStorage> objects) {
-    /// Without object storage.
+        Optional<ObjectStorage> objects,
+        MemoryBudget memory) {
+    /// Without object storage, and with the budget of the default heap.
     public Environment(
             Clock clock,
             Function<String, Lane> lanes,
@@ -25,6 +26,6 @@ public record Environment(
             Network network,
             RandomGenerator randomness,
             Meter meter) {
-        this(clock, lanes, disk, network, randomness, meter, Optional.empty());
+        this(clock, lanes, disk, network, randomness, meter, Optional.empty(), MemoryBudget.standard());
     }
 }

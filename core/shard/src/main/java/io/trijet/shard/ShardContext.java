@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.config.NodeConfig;
@@ -34,6 +35,10 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
 
     public Meter meter() {
         return environment.meter();
+    }
+
+    public MemoryBudget memory() {
+        return environment.memory();
     }
 
     /// Runs `task` on the shard's lane so many nanoseconds from now.

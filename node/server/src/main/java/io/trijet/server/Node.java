@@ -11,6 +11,7 @@ import io.trijet.entrance.http.ControlApi;
 import io.trijet.entrance.http.HealthPort;
 import io.trijet.entrance.http.NodeQueries;
 import io.trijet.entrance.http.ProcessFacts;
+import io.trijet.entrance.metrics.MemoryMetrics;
 import io.trijet.entrance.metrics.Meters;
 import io.trijet.entrance.metrics.PrometheusText;
 import io.trijet.entrance.metrics.QuotaMetrics;
@@ -18,6 +19,7 @@ import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
@@ -142,6 +144,8 @@ public final class Node implements AutoCloseable {
         var clock = new SystemClock();
         var registry = new PrometheusRegistry();
         var meter = new Meters(registry);
+        var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
+        MemoryMetrics.register(registry, memory);
         NativeTransport.prepare(config.data());
         var lastFailure = lastFailure(config, meter);
         var tls = tls(config, meter);
@@ -159,7 +163,8 @@ public final class Node implements AutoCloseable {
                 network,
                 () -> ThreadLocalRandom.current().nextLong(),
                 meter,
-                archive.map(storage -> storage));
+                archive.map(storage -> storage),
+                memory);
         var facts = new AtomicReference<>(facts(config, began, Map.of()));
         var handed = new AtomicReference<Node>();
         var listener = new Listener(

@@ -58,7 +58,8 @@ public final class OlderMember {
                 },
                 environment.randomness(),
                 environment.meter(),
-                environment.objects());
+                environment.objects(),
+                environment.memory());
     }
 
     private static boolean isHello(MemorySegment message) {

@@ -2,6 +2,7 @@
 package io.trijet.world;
 
 import io.trijet.environment.Environment;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ObjectStorage;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class SimulatedNode {
     private int laneCapacity = SimulatedLane.DEFAULT_CAPACITY;
     private Optional<ObjectStorage> archive = Optional.empty();
     private int loopCount = 1;
+    private long heapBytes = MemoryBudget.DEFAULT_HEAP_BYTES;
     private int processes;
     private boolean isPaused;
 
@@ -57,7 +59,14 @@ public final class SimulatedNode {
         while (loops.size() < loopCount) loops.add(new SimulatedLoop(world, clock));
         disk.revive();
         var begun = new Environment(
-                clock, this::lane, disk, network.join(id), world.random(id + " process " + processes), meter, archive);
+                clock,
+                this::lane,
+                disk,
+                network.join(id),
+                world.random(id + " process " + processes),
+                meter,
+                archive,
+                new MemoryBudget(heapBytes));
         environment = Optional.of(begun);
         return begun;
     }
@@ -102,6 +111,11 @@ public final class SimulatedNode {
     /// Sets the number of event loops of the next process. Lanes are assigned to them in turn.
     public void loops(int count) {
         loopCount = count;
+    }
+
+    /// Sets the heap from which the next process derives its memory budget.
+    public void heap(long bytes) {
+        heapBytes = bytes;
     }
 
     /// Keeps one event loop, chosen by `number`, from running until that time.

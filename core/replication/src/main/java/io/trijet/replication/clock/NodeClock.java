@@ -95,7 +95,8 @@ public final class NodeClock implements Clock {
                 environment.network(),
                 environment.randomness(),
                 environment.meter(),
-                environment.objects());
+                environment.objects(),
+                environment.memory());
     }
 
     /// Begins to compare with other members. Any thread, once.

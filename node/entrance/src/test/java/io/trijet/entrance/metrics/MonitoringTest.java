@@ -4,6 +4,7 @@ package io.trijet.entrance.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Metric;
 import io.trijet.environment.Metric.Kind;
 import io.trijet.protocol.name.QuotaKind;
@@ -51,6 +52,7 @@ class MonitoringTest {
         var violation =
                 new QuotaViolations.Total(new SettingScope(SettingScope.Kind.USER, "ann"), QuotaKind.MESSAGES_IN, 2, 1);
         QuotaMetrics.register(registry, () -> List.of(violation));
+        MemoryMetrics.register(registry, MemoryBudget.standard());
         var text = new String(
                 new PrometheusText(registry).write(Optional.of(view), true, _ -> Map.of()), StandardCharsets.UTF_8);
         var found = new TreeMap<String, String>();

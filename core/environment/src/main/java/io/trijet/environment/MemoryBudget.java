@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.environment;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/// A node's account of the memory that clients and operators can make it hold, derived from its maximum heap.
+///
+/// The shares on the heap and their common pool add up to 70 % of it; the rest is for the node itself and for garbage.
+/// Thread-safe. Checking and reserving are two steps, so each thread can exceed a limit by one reservation.
+public final class MemoryBudget {
+    /// The heap of the smallest node that the launcher and the Helm chart start.
+    public static final long DEFAULT_HEAP_BYTES = 256L << 20;
+
+    private static final int POOL_PERCENT = 16;
+    private static final MemoryShare[] POOLED = Arrays.stream(MemoryShare.values())
+            .filter(share -> share.kind == MemoryShare.Kind.POOLED)
+            .toArray(MemoryShare[]::new);
+
+    private final long heapBytes;
+    private final AtomicLongArray used = new AtomicLongArray(MemoryShare.values().length);
+    private final AtomicLongArray rejections = new AtomicLongArray(MemoryShare.values().length);
+
+    public MemoryBudget(long heapBytes) {
+        this.heapBytes = heapBytes;
+    }
+
+    /// A new budget for the default heap.
+    public static MemoryBudget standard() {
+        return new MemoryBudget(DEFAULT_HEAP_BYTES);
+    }
+
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /// Opens an empty account in a share.
+    public MemoryAccount open(MemoryShare share) {
+        return new MemoryAccount(this, share);
+    }
+
+    public long usedBytes(MemoryShare share) {
+        return used.get(slot(share));
+    }
+
+    /// What the share may hold now: its own part and, if it is pooled, what the others leave of the pool.
+    public long limitBytes(MemoryShare share) {
+        long reserved = share.reservedBytes(heapBytes);
+        if (share.kind != MemoryShare.Kind.POOLED) return reserved;
+        long pool = heapBytes / 100 * POOL_PERCENT;
+        for (var other : POOLED)
+            if (other != share) pool -= Math.max(0, usedBytes(other) - other.reservedBytes(heapBytes));
+        return reserved + Math.max(0, pool);
+    }
+
+    public boolean hasRoom(MemoryShare share, long bytes) {
+        return usedBytes(share) + bytes <= limitBytes(share);
+    }
+
+    /// Counts work that is rejected because the share is full, and returns the reason for the client.
+    public String reject(MemoryShare share) {
+        rejections.incrementAndGet(slot(share));
+        return "the node's memory budget for " + share.label() + " is used up; try again, or raise TRIJET_NODE_HEAP";
+    }
+
+    public long rejectionCount(MemoryShare share) {
+        return rejections.get(slot(share));
+    }
+
+    void add(MemoryShare share, long bytes) {
+        used.addAndGet(slot(share), bytes);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // An index in memory, never stored or sent.
+    private static int slot(MemoryShare share) {
+        return share.ordinal();
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.environment;
+
+import java.util.Locale;
+
+/// The parts of a node's `MemoryBudget`. Each has a percentage of the maximum heap that no other share can take.
+public enum MemoryShare {
+    /// Replicated state: topics, consumer groups, offsets, locks, users, unacknowledged messages and transactions.
+    STATE(32, Kind.FIXED),
+    /// Index entries that are not on disk yet, and the tables and caches of indexes.
+    INDEXES(8, Kind.FIXED),
+    /// Traffic statistics and samples for metrics.
+    STATISTICS(6, Kind.FIXED),
+    /// Connections, registrations and sessions.
+    CLIENTS(2, Kind.POOLED),
+    /// Pulls, pops and receive calls that wait for messages.
+    POLLS(2, Kind.POOLED),
+    /// Other requests in progress, and their responses.
+    REQUESTS(4, Kind.POOLED),
+    /// Network buffers of client connections. The JVM allows as much direct memory as heap; the rest of it is for
+    /// the logs and the member network.
+    NETWORK(60, Kind.OFF_HEAP);
+
+    /// Where a share's memory comes from.
+    enum Kind {
+        FIXED,
+        /// May also use the part of the heap that all such shares have in common.
+        POOLED,
+        OFF_HEAP
+    }
+
+    final int percent;
+    final Kind kind;
+
+    MemoryShare(int percent, Kind kind) {
+        this.percent = percent;
+        this.kind = kind;
+    }
+
+    /// The name in metrics and error messages.
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /// The bytes that are set aside for this share on a node with this heap.
+    public long reservedBytes(long heapBytes) {
+        return heapBytes / 100 * percent;
+    }
+
+    /// The smallest heap that sets so many bytes aside for this share.
+    public long heapBytesFor(long bytes) {
+        return Math.ceilDiv(bytes, percent) * 100;
+    }
+}
