@@ -9,6 +9,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// A node starts with a wrong wall clock and is elected before the others have told it theirs.
@@ -20,10 +21,14 @@ final class LeaderClockTest {
     private boolean areClocksLost = true;
 
     private void elect() {
+        elect(cluster.nodes);
+    }
+
+    private void elect(List<TestCluster.Node> started) {
         cluster.opener = ReplicationFactory::open;
         wrong.machine.clock().setWall(HOUR_MILLIS);
         wrong.surroundings = LosingNetwork.where((_, channel) -> areClocksLost && channel.equals("wall clocks"));
-        cluster.nodes.forEach(TestCluster.Node::start);
+        started.forEach(TestCluster.Node::start);
         cluster.until(() -> wrong.leads(0));
     }
 
@@ -38,6 +43,39 @@ final class LeaderClockTest {
     void it_dates_no_message_by_that_clock() {
         elect();
         areClocksLost = false;
+        assertDatedCorrectly();
+    }
+
+    @Test
+    void it_waits_for_members_that_answer_after_a_second() {
+        elect();
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(wrong.view().serving()).isFalse();
+        areClocksLost = false;
+        assertDatedCorrectly();
+    }
+
+    @Test
+    void it_waits_for_a_third_clock_if_the_second_contradicts_its_own() {
+        areClocksLost = false;
+        elect(cluster.nodes.subList(0, 2));
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(wrong.view().serving()).isFalse();
+        cluster.node(2).start();
+        assertDatedCorrectly();
+    }
+
+    @Test
+    void it_serves_all_the_same_if_the_third_member_stays_down() {
+        areClocksLost = false;
+        elect(cluster.nodes.subList(0, 2));
+
+        sendOne();
+    }
+
+    private void assertDatedCorrectly() {
         var stored = sendOne().ask(RequestCode.GET_EARLIEST_MSG_STORETIME, Fields.of("topic", "T", "queueId", "0"));
         assertThat(Long.valueOf(stored.fields().get("timestamp")))
                 .isCloseTo(cluster.node(1).machine.clock().wallMillis(), within(1_000L));

@@ -36,6 +36,12 @@ final class ClockAgreement {
         return agreed;
     }
 
+    /// True if another clock contradicts `own`, and a member that has not reported its clock could still decide.
+    static boolean isDisputed(long own, Collection<Long> others, int members) {
+        return others.size() + 1 < members
+                && others.stream().anyMatch(other -> Math.abs(other - own) > TOLERANCE_MILLIS);
+    }
+
     /// The time that others have from a majority, for a node that has none. Empty if there is none, or if they differ.
     static OptionalLong ofKnown(List<Long> origins) {
         var sorted = origins.stream().mapToLong(Long::longValue).sorted().toArray();

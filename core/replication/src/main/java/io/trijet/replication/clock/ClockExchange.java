@@ -18,12 +18,16 @@ import java.util.function.Supplier;
 /// Exchanges wall-clock readings and the agreed time with the other members.
 ///
 /// Owned by the lane `node`. A slow response is ignored. A member whose version does not listen on this channel never
-/// responds: it is queried a few times after each connection, and its clock remains unknown.
+/// responds: it is queried for a while after each connection, and its clock remains unknown.
 final class ClockExchange implements Network.Receiver {
     /// No shard can have this name.
     static final String CHANNEL = "wall clocks";
 
     private static final int MAX_REQUESTS = 10;
+
+    /// A new leader asks many times a second, so the number of requests alone does not show that no response comes.
+    private static final long MIN_SILENCE_NANOS = 2_000_000_000L;
+
     private static final long SLOWEST_ANSWER_NANOS = 500_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -34,13 +38,21 @@ final class ClockExchange implements Network.Receiver {
     private final Runnable whenAnswered;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
 
-    /// A connected member: how many questions it has not answered, and the origins (see `ClockRule`) of its clock and
-    /// of the time that it knows.
-    private record Peer(int unanswered, Optional<Long> originMillis, Optional<Long> knownOrigin) {
-        private static final Peer NEW = new Peer(0, Optional.empty(), Optional.empty());
+    /// A connected member: how many requests it has not answered and when the first of them was sent, and the origins
+    /// (see `ClockRule`) of its clock and of the time that it knows.
+    private record Peer(int unanswered, long askedNanos, Optional<Long> originMillis, Optional<Long> knownOrigin) {
+        private static final Peer NEW = new Peer(0, 0, Optional.empty(), Optional.empty());
 
-        private Peer after(int requests) {
-            return new Peer(requests, originMillis, knownOrigin);
+        private Peer asked(long nanos) {
+            return new Peer(unanswered + 1, unanswered == 0 ? nanos : askedNanos, originMillis, knownOrigin);
+        }
+
+        private Peer responsive() {
+            return new Peer(0, 0, originMillis, knownOrigin);
+        }
+
+        private boolean isSilent(long nanos) {
+            return unanswered >= MAX_REQUESTS && nanos - askedNanos >= MIN_SILENCE_NANOS;
         }
     }
 
@@ -75,7 +87,7 @@ final class ClockExchange implements Network.Receiver {
     boolean haveAllAnswered() {
         return !connected.isEmpty()
                 && connected.values().stream()
-                        .allMatch(peer -> peer.originMillis.isPresent() || peer.unanswered >= MAX_REQUESTS);
+                        .allMatch(peer -> peer.originMillis.isPresent() || peer.isSilent(clock.nanos()));
     }
 
     void askAll() {
@@ -84,8 +96,8 @@ final class ClockExchange implements Network.Receiver {
 
     private void ask(NodeId member) {
         var peer = connected.getOrDefault(member, Peer.NEW);
-        if (peer.unanswered >= MAX_REQUESTS) return;
-        connected.put(member, peer.after(peer.unanswered + 1));
+        if (peer.isSilent(clock.nanos())) return;
+        connected.put(member, peer.asked(clock.nanos()));
         send(member, true, clock.nanos());
     }
 
@@ -102,7 +114,7 @@ final class ClockExchange implements Network.Receiver {
         } else if (message.get().isRequest()) {
             send(from, false, message.get().askedNanos());
             // It speaks this: it may have been asked in vain while it was starved.
-            connected.computeIfPresent(from, (_, peer) -> peer.after(0));
+            connected.computeIfPresent(from, (_, peer) -> peer.responsive());
         } else {
             answered(from, message.get());
         }
@@ -118,9 +130,10 @@ final class ClockExchange implements Network.Receiver {
         var known = answer.knownMillis();
         var reported = new Peer(
                 0,
+                0,
                 Optional.of(answer.wallMillis() - sentMillis),
                 known.isPresent() ? Optional.of(known.getAsLong() - sentMillis) : Optional.empty());
-        connected.put(from, isExact ? reported : peer.after(0));
+        connected.put(from, isExact ? reported : peer.responsive());
         if (isExact) whenAnswered.run();
     }
 

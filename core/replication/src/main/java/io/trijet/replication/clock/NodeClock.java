@@ -127,12 +127,13 @@ public final class NodeClock implements Clock {
         time = right.isPresent() ? time.agreed(choice, isKnown, nanos) : time.with(choice);
         isAgreed = agreed.isPresent();
         isKnown = right.isPresent() || (isKnown && ClockRule.isNear(choice.used(), before));
-        if (isKnown || exchange.haveAllAnswered()) isCompared = true;
+        boolean isDisputed = ClockAgreement.isDisputed(choice.used(), exchange.origins(), members.getAsInt());
+        if (isKnown || (exchange.haveAllAnswered() && !isDisputed)) isCompared = true;
         if (!memory().isLike(saved)) save();
     }
 
-    /// False while this process uses its own wall clock and has not yet compared it with the members' clocks. Any
-    /// thread.
+    /// False while this process uses its own wall clock and has not yet compared it with the members' clocks, or needs
+    /// another member's to settle a dispute. Any thread.
     public boolean isCompared() {
         return isCompared || members.getAsInt() == 1;
     }
