@@ -41,6 +41,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.leader.ShardLeaders;
+import io.trijet.shard.overload.SendShedder;
 import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.QueryCaller;
@@ -73,6 +74,7 @@ public final class BrokerNode implements AutoCloseable {
     private final NodeReplicas replicas;
     private final ShardOpener newShards;
     private final RequestRouter router;
+    private final SendShedder shedder;
     private final Quotas quotas;
     private final Forwarder forwarder;
     private final FailureDetector detector;
@@ -120,6 +122,7 @@ public final class BrokerNode implements AutoCloseable {
         replicas = new NodeReplicas(node, directory, membership, opener);
         newShards = new ShardOpener(node, replicas);
         router = node.requests().router();
+        shedder = new SendShedder(parts.config(), parts.environment());
         quotas = node.requests().quotas();
         forwarder = node.requests().forwarder();
         cluster = node.cluster();
@@ -181,7 +184,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// The same, of a request that came to the client address of the shard with this number.
     public void handle(Frame frame, Connection connection, int shard) {
-        router.handle(frame, connection, shard);
+        if (!shedder.sheds(frame, connection)) router.handle(frame, connection, shard);
     }
 
     /// For the entrances that live in the core and run on its lanes.

@@ -30,6 +30,11 @@ public interface Connection {
     /// at once.
     void close(String why);
 
+    /// The node keeps a request of this size until `requestEnded`. A transport may stop reading while it keeps many.
+    default void requestBegan(long bytes) {}
+
+    default void requestEnded(long bytes) {}
+
     /// Runs `whenClosed` on `lane` once the connection is closed, or at once if it is closed already.
     void onClosed(Lane lane, Runnable whenClosed);
 }

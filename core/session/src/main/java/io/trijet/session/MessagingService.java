@@ -44,6 +44,7 @@ import io.trijet.session.receive.UnorderedGroups;
 import io.trijet.session.route.Routes;
 import io.trijet.session.send.Producing;
 import io.trijet.session.send.Recalling;
+import io.trijet.session.send.SendQueues;
 import io.trijet.session.standard.HealthChecks;
 import io.trijet.session.standard.Schema;
 import io.trijet.shard.access.AccessControl;
@@ -74,6 +75,7 @@ public final class MessagingService implements CallService {
     private final Sessions sessions;
     private final Renewals renewals;
     private final Producing producing;
+    private final SendQueues sends;
     private final Recalling recalling;
     private final Receiving receiving;
     private final Consuming consuming;
@@ -104,6 +106,7 @@ public final class MessagingService implements CallService {
                 () -> level.current() >= FeatureLevel.SESSIONS && NewGroupRule.mayCreate(config, catalog.get(), 1),
                 renewals::expired);
         producing = new Producing(lane, broker, routes, types, new MessageRules(limits, delays), level);
+        sends = new SendQueues(lane, node.environment());
         recalling = new Recalling(broker);
         receiving = new Receiving(lane, broker, sessions, renewals, catalog);
         consuming = new Consuming(broker, renewals);
@@ -161,7 +164,8 @@ public final class MessagingService implements CallService {
             case TELEMETRY -> sessions.command((TelemetryCommand) request, call);
             case HEARTBEAT -> sessions.heartbeat((HeartbeatRequest) request, call);
             case NOTIFY_CLIENT_TERMINATION -> terminate(call);
-            case SEND_MESSAGE -> producing.send((SendMessageRequest) request, call);
+            case SEND_MESSAGE ->
+                sends.add(call, request.getSerializedSize(), () -> producing.send((SendMessageRequest) request, call));
             case END_TRANSACTION -> producing.endTransaction((EndTransactionRequest) request, call);
             case RECALL_MESSAGE -> recalling.recall((RecallMessageRequest) request, call);
             case RECEIVE_MESSAGE -> receive((ReceiveMessageRequest) request, call);

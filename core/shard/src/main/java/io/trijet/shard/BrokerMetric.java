@@ -17,6 +17,7 @@ public enum BrokerMetric implements Metric {
     SENDS_REFUSED_OTHER(Unit.COUNT, "Sends rejected for other reasons, such as an unknown topic."),
     SENDS_REFUSED_ONE_WAY(Unit.COUNT, "One-way sends rejected; the producer is not notified."),
     SENDS_BUSY(Unit.COUNT, "Sends rejected: too many await commit."),
+    SENDS_SHED(Unit.COUNT, "Sends rejected: they waited too long behind others of their connection."),
     SENDS_WAITING(Kind.GAUGE, Unit.COUNT, "Records awaiting commit."),
     TOPICS_CREATED_BY_SENDS(Unit.COUNT, "Topics auto-created by sends."),
     MESSAGES_OUT(Unit.COUNT, "Messages returned to pulls."),

@@ -204,6 +204,12 @@ public final class Keys {
                     Integer::valueOf)
             .alias("transactionCheckMax")
             .live();
+    public static final Key<Duration> MAX_SEND_WAIT = key(
+                    "max-send-wait",
+                    "1500ms",
+                    "under overload, how long a remoting send may wait behind others of its connection; 0s: no limit",
+                    Units::duration)
+            .live();
     public static final Key<Duration> SLAVE_TIMEOUT = key(
                     "slave-timeout",
                     "2500ms",

@@ -55,6 +55,7 @@ final class LimitKeys {
     static BrokerLimits broker(Configuration values) {
         var limits = BrokerLimits.defaults()
                 .with(Limit.SLAVE_TIMEOUT, values.get(Keys.SLAVE_TIMEOUT))
+                .with(Limit.MAX_SEND_WAIT, orNever(values.get(Keys.MAX_SEND_WAIT)))
                 .with(Limit.ARCHIVE_GRACE, values.get(ArchiveKeys.GRACE))
                 .with(Limit.REPAIR_AFTER, orNever(values.get(Keys.REPAIR_AFTER)))
                 .with(Limit.BALANCE_AFTER, orNever(values.get(Keys.BALANCE_AFTER)))

@@ -174,7 +174,8 @@ public final class Node implements AutoCloseable {
                 tls.clients(),
                 (frame, connection) -> served(handed).handle(frame, connection, 0),
                 clock,
-                meter);
+                meter,
+                memory);
         var detector = detector(loops, config, clock, listener, network);
         var registrations = new Registrations(config.registration(), meter);
         var queries = new NodeQueries(

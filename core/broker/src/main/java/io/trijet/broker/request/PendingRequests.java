@@ -6,10 +6,12 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.PendingRequestLimit;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.trijet.shard.request.RequestMemory;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -33,37 +35,46 @@ public final class PendingRequests {
     }
 
     private final PendingRequestLimit room;
+    private final RequestMemory memory;
     private final Lane lane;
     private final Clock clock;
     private final Set<Parked> parked = new LinkedHashSet<>();
-    private final Set<Connection> watched = new HashSet<>();
+    /// Has each open connection that has parked a request.
+    private final Map<Connection, Set<Parked>> byConnection = new HashMap<>();
 
-    public PendingRequests(PendingRequestLimit room, Lane lane, Clock clock) {
+    public PendingRequests(PendingRequestLimit room, RequestMemory memory, Lane lane, Clock clock) {
         this.room = room;
+        this.memory = memory;
         this.lane = lane;
         this.clock = clock;
     }
 
-    /// False if there is no room. `deadlineNanos` may be over: then its connection is closed at once.
-    public boolean park(ArrivedRequest own, long deadlineNanos) {
+    /// Returns the reason if there is no room. `deadlineNanos` may be over: then its connection is closed at once.
+    public Optional<String> park(ArrivedRequest own, long deadlineNanos) {
         return park(own, deadlineNanos, PendingRequests::close);
     }
 
     /// The same, but passes an expired request to `whenOver` instead of closing its connection.
-    public boolean park(ArrivedRequest own, long deadlineNanos, Consumer<ArrivedRequest> whenOver) {
+    public Optional<String> park(ArrivedRequest own, long deadlineNanos, Consumer<ArrivedRequest> whenOver) {
         if (deadlineNanos - clock.nanos() <= 0) {
             whenOver.accept(own);
-            return true;
+            return Optional.empty();
         }
         var one = new Parked(own);
-        if (!room.take(one.bytes())) return false;
+        if (!memory.admits(own)) return Optional.of(memory.reject());
+        if (!room.take(one.bytes())) return Optional.of(room.rejection());
+        memory.hold(own);
         parked.add(one);
         one.timer = lane.at(deadlineNanos, () -> {
             if (remove(one)) whenOver.accept(own);
         });
         var connection = own.connection();
-        if (watched.add(connection)) connection.onClosed(lane, () -> forget(connection));
-        return true;
+        boolean isNew = !byConnection.containsKey(connection);
+        byConnection
+                .computeIfAbsent(connection, _ -> LinkedHashSet.newLinkedHashSet(1))
+                .add(one);
+        if (isNew) connection.onClosed(lane, () -> forget(connection));
+        return Optional.empty();
     }
 
     /// Removes all requests in arrival order, to be served or forwarded.
@@ -81,6 +92,9 @@ public final class PendingRequests {
         if (!parked.remove(one)) return false;
         one.timer.cancel();
         room.give(one.bytes());
+        memory.release(one.request);
+        var ofConnection = byConnection.get(one.request.connection());
+        if (ofConnection != null) ofConnection.remove(one);
         return true;
     }
 
@@ -89,9 +103,7 @@ public final class PendingRequests {
     }
 
     private void forget(Connection connection) {
-        watched.remove(connection);
-        var gone = new ArrayList<Parked>();
-        for (var one : parked) if (one.request.connection().equals(connection)) gone.add(one);
-        gone.forEach(this::remove);
+        var gone = byConnection.remove(connection);
+        if (gone != null) gone.forEach(this::remove);
     }
 }

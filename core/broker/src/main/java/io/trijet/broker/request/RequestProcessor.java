@@ -26,6 +26,7 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.request.RequestMemory;
 import io.trijet.shard.request.ResponseWriter;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -58,6 +59,7 @@ public final class RequestProcessor {
     private final PendingRequests pendingRequests;
     private final PendingRequestLimit handedOver =
             new PendingRequestLimit("handed-over", Integer.MAX_VALUE, MAX_HANDED_OVER_BYTES);
+    private final RequestMemory memory;
     private final BooleanSupplier isServing;
     private final LongSupplier indexedEnd;
     private final Clock clock;
@@ -81,7 +83,8 @@ public final class RequestProcessor {
         this.handlers = handlers;
         clock = context.clock();
         meter = context.meter();
-        pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
+        memory = new RequestMemory(context.memory());
+        pendingRequests = new PendingRequests(elsewhere.parked, memory, context.lane(), clock);
     }
 
     /// Sends clients to other nodes from now on, including those that wait for a leader. One-way requests are still
@@ -101,9 +104,29 @@ public final class RequestProcessor {
             return;
         }
         var own = request.own();
-        if (handOver(own.fields().bytes() + own.body().byteSize(), () -> serve(own))) return;
+        if (!memory.admits(own)) {
+            rejectForMemory(own);
+            return;
+        }
+        memory.hold(own);
+        boolean isTaken = handOver(own.fields().bytes() + own.body().byteSize(), () -> {
+            memory.release(own);
+            serve(own);
+        });
+        if (isTaken) return;
+        memory.release(own);
         meter.add(BrokerMetric.REQUESTS_BUSY, 1);
-        request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] the broker is busy; try again");
+        rejectAsBusy(own, "the broker is busy; try again");
+    }
+
+    private void rejectForMemory(ArrivedRequest request) {
+        rejectAsBusy(request, memory.reject());
+    }
+
+    private void rejectAsBusy(ArrivedRequest request, String why) {
+        if (request.content() instanceof Request.Send && OneWayRequests.isUnattended(request))
+            meter.add(BrokerMetric.SENDS_REFUSED_ONE_WAY, 1);
+        request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] " + why);
     }
 
     /// False if too many tasks or bytes wait for the lane.
@@ -189,9 +212,15 @@ public final class RequestProcessor {
     }
 
     private void dispatch(ArrivedRequest request) {
+        if (request.content() instanceof Request.Send && !memory.admits(request)) {
+            rejectForMemory(request);
+            return;
+        }
         var exchange = new Exchange(request, answers, again, guard);
         if (changesReplication(request)) dispatch(exchange);
         else exchange.guard(() -> dispatch(exchange));
+        // Polls have a share of their own.
+        if (request.command().needsLeader() && !request.isPoll()) exchange.holdIn(memory);
     }
 
     private void dispatch(Exchange exchange) {
@@ -296,9 +325,9 @@ public final class RequestProcessor {
         return request.arrivedNanos() + context.config().limits().get(wait);
     }
 
-    private void hasParked(boolean parked, ArrivedRequest request) {
-        meter.add(parked ? BrokerMetric.REQUESTS_PARKED : BrokerMetric.REQUESTS_NOT_PARKED, 1);
-        if (!parked && !request.isOneWay()) request.connection().close(elsewhere.parked.rejection());
+    private void hasParked(Optional<String> rejection, ArrivedRequest request) {
+        meter.add(rejection.isEmpty() ? BrokerMetric.REQUESTS_PARKED : BrokerMetric.REQUESTS_NOT_PARKED, 1);
+        if (!request.isOneWay()) rejection.ifPresent(request.connection()::close);
     }
 
     /// The member is reachable: resumes the requests that wait to be forwarded to it.

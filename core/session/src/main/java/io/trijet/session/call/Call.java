@@ -29,6 +29,7 @@ public final class Call {
     private final Method method;
     private final Caller caller;
     private final long deadlineNanos;
+    private final long beganNanos;
     private final Responder responder;
     private final List<Runnable> whenOver = new ArrayList<>();
     private Runnable whenCutOff = () -> {};
@@ -41,8 +42,8 @@ public final class Call {
         this.method = method;
         this.caller = caller;
         this.responder = responder;
-        deadlineNanos =
-                lane.nanos() + Math.min(timeoutNanos.orElse(USUAL_TIMEOUT_NANOS), MAX_TIMEOUT_NANOS) - WAY_NANOS;
+        beganNanos = lane.nanos();
+        deadlineNanos = beganNanos + Math.min(timeoutNanos.orElse(USUAL_TIMEOUT_NANOS), MAX_TIMEOUT_NANOS) - WAY_NANOS;
     }
 
     public Method method() {
@@ -61,6 +62,11 @@ public final class Call {
     /// Whether the client has given up by now, although this node may not have noticed.
     public boolean isTooLate() {
         return leftNanos() < -WAY_NANOS;
+    }
+
+    /// Whether two thirds of its time have passed.
+    public boolean isRunningOut() {
+        return 3 * leftNanos() < deadlineNanos - beganNanos;
     }
 
     /// Whether it is answered or cancelled.

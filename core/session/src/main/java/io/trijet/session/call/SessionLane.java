@@ -28,6 +28,11 @@ public final class SessionLane {
         return clock.wallMillis();
     }
 
+    /// Runs `task` after the other work that is ready. On the lane.
+    public void yieldThen(Runnable task) {
+        lane.yieldThen(() -> run(task));
+    }
+
     /// Runs work that belongs to no call. Any thread.
     public void post(Runnable task) {
         lane.post(() -> run(task));

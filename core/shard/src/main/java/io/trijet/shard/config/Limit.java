@@ -60,6 +60,8 @@ public enum Limit {
     MAX_PULL_HOLD(Duration.ofSeconds(20), Duration.ofSeconds(25)),
     /// After such a silence a client is forgotten.
     CLIENT_EXPIRY(Duration.ofMinutes(2), Duration.ofHours(1)),
+    /// How long a send may wait behind others of its connection. Official clients give up after 3 s.
+    MAX_SEND_WAIT(Duration.ofMillis(1500), Duration.ofDays(3650)),
     /// How long a send waits for a leader.
     SEND_PARKING(Duration.ofSeconds(2), Duration.ofMillis(2900)),
     /// A forwarded request is answered within this time of its arrival, or its connection is closed: official

@@ -15,6 +15,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.request.RequestMemory;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,6 +58,7 @@ public final class Forwarder {
     private final Meter meter;
     private final Lane lane;
     private final PendingRequestLimit room;
+    private final RequestMemory memory;
     private final long budgetNanos;
     private final long boot;
     private final Limits frameLimits;
@@ -79,6 +81,7 @@ public final class Forwarder {
         var limits = config.limits();
         room = new PendingRequestLimit(
                 "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
+        memory = new RequestMemory(environment.memory());
         oneWay = new OneWayRequests(limits, meter);
         frameLimits = config.settings().protocol();
         electsLeaders = config.electsLeaders();
@@ -114,19 +117,23 @@ public final class Forwarder {
 
     private void forward(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader) {
         var bytes = FrameCodec.encode(RequestFrames.write(request));
-        if (!room.take(bytes.byteSize())) {
-            meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
-            if (!request.isOneWay()) request.connection().close(room.rejection());
-            return;
-        }
+
         var own =
                 request.withBody(bytes.asSlice(bytes.byteSize() - request.body().byteSize()));
+        boolean fits = memory.admits(own);
+        if (!fits || !room.take(bytes.byteSize())) {
+            var why = fits ? room.rejection() : memory.reject();
+            meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
+            if (!request.isOneWay()) request.connection().close(why);
+            return;
+        }
+        memory.hold(own);
         var handed = new Handed(own, shard, leader, isForLeader, bytes.byteSize());
         lane.post(() -> {
             if (connected.contains(leader)) {
                 send(handed, bytes);
             } else {
-                room.give(handed.bytes);
+                release(handed);
                 if (isForLeader) shards.get(shard).unsent(own, leader);
                 else own.connection().close("member " + leader + " is not connected");
             }
@@ -140,13 +147,18 @@ public final class Forwarder {
         long id = nextId++;
         var head =
                 new ForwardedMessage.Request(boot, id, handed.shard, leftMillis, request.remote(), MemorySegment.NULL);
-        if (request.isOneWay()) room.give(handed.bytes);
+        if (request.isOneWay()) release(handed);
         else await(id, handed, deadlineNanos);
         network.send(handed.leader, CHANNEL, head.head(), bytes);
         // A console's question to a member is no client's traffic.
         if (!handed.isForLeader) return;
         busyNanos = clock.nanos();
         meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
+    }
+
+    private void release(Handed handed) {
+        room.give(handed.bytes);
+        memory.release(handed.request);
     }
 
     private void await(long id, Handed handed, long deadlineNanos) {
@@ -201,7 +213,7 @@ public final class Forwarder {
         var one = waiting.remove(id);
         if (one == null) return null;
         one.timer.cancel();
-        room.give(one.handed.bytes);
+        release(one.handed);
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
         return one.handed;
     }

@@ -40,7 +40,7 @@ public final class OneWayRequests {
         boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
         long bytes = request.body().byteSize();
         if (!isEligible || isClosed || !room.take(bytes)) return request;
-        return request.askedBy(new Adoption(request.remote(), bytes));
+        return request.askedBy(new Adoption(request.connection(), bytes));
     }
 
     /// True if its sender does not wait for a response, and so would not notice a rejection.
@@ -63,19 +63,19 @@ public final class OneWayRequests {
 
     /// The connection of one adopted request. It discards the response.
     private final class Adoption implements Connection {
-        private final Address client;
+        private final Connection client;
         private final long bytes;
         private final AtomicBoolean hasEnded = new AtomicBoolean();
         private final CloseListeners closings = new CloseListeners();
 
-        private Adoption(Address client, long bytes) {
+        private Adoption(Connection client, long bytes) {
             this.client = client;
             this.bytes = bytes;
         }
 
         @Override
         public Address remote() {
-            return client;
+            return client.remote();
         }
 
         @Override
@@ -86,6 +86,16 @@ public final class OneWayRequests {
         @Override
         public void close(String why) {
             if (end()) meter.add(BrokerMetric.ONE_WAY_REQUESTS_ABANDONED, 1);
+        }
+
+        @Override
+        public void requestBegan(long size) {
+            client.requestBegan(size);
+        }
+
+        @Override
+        public void requestEnded(long size) {
+            client.requestEnded(size);
         }
 
         @Override

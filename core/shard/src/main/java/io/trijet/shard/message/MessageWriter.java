@@ -47,7 +47,9 @@ public final class MessageWriter {
     /// Places of written messages: the queue offset of the first (the others follow),
     /// and each one's physical offset.
     public static final class Stored implements Log.Payload {
-        private final List<MessageDraft> drafts;
+        /// Empty once they are written, so that a pending response does not keep them.
+        private List<MessageDraft> drafts;
+
         private final long firstQueueOffset;
         private final long storeTimestamp;
         private final WireHost storeHost;
@@ -77,6 +79,7 @@ public final class MessageWriter {
                         new MessagePlacement(firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
                 at = MessageCodec.encode(target, at, drafts.get(i), placement);
             }
+            drafts = List.of();
         }
 
         public long firstQueueOffset() {

@@ -26,6 +26,16 @@ abstract class AnswerPath implements Connection {
     }
 
     @Override
+    public void requestBegan(long size) {
+        client.requestBegan(size);
+    }
+
+    @Override
+    public void requestEnded(long size) {
+        client.requestEnded(size);
+    }
+
+    @Override
     public void onClosed(Lane lane, Runnable whenClosed) {
         client.onClosed(lane, whenClosed);
     }

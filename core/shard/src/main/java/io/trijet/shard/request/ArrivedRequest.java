@@ -87,6 +87,13 @@ public record ArrivedRequest(
         return connection instanceof RemoteClientConnection;
     }
 
+    /// True if it asks for messages, and so may wait although the node is idle.
+    public boolean isPoll() {
+        return content instanceof Request.Pull
+                || content instanceof Request.Pop
+                || content instanceof Request.Notification;
+    }
+
     /// How long it may wait for messages. A forwarded one is answered before the other member gives it up.
     public long maxHoldNanos(long limitNanos) {
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;

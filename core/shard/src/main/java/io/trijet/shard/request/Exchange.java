@@ -9,6 +9,7 @@ import io.trijet.storage.Log.LogView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// One request and its single response.
 ///
@@ -23,6 +24,9 @@ public final class Exchange {
     private boolean isComplete;
     /// A step threw. Its handler may still hold the exchange: what it answers later is dropped.
     private boolean isFailed;
+
+    /// Null unless the request is accounted for there.
+    private @Nullable RequestMemory memory;
 
     /// `again` asks this node the same once more.
     public Exchange(
@@ -41,6 +45,18 @@ public final class Exchange {
         return isDone;
     }
 
+    /// Accounts for the request until it is answered, unless it is already.
+    public void holdIn(RequestMemory account) {
+        if (answered) return;
+        memory = account;
+        account.hold(request);
+    }
+
+    private void release() {
+        if (memory != null) memory.release(request);
+        memory = null;
+    }
+
     /// Runs one step for several requests of a shard, at least one. If it throws, all of them fail.
     public static void guardAll(List<Exchange> exchanges, Runnable step) {
         if (!exchanges.getFirst().guard(step)) exchanges.forEach(Exchange::fail);
@@ -49,6 +65,7 @@ public final class Exchange {
     private void fail() {
         if (isComplete || isFailed) return;
         isFailed = true;
+        release();
         if (!answered) request.answer(RequestGuard.FAILED);
         else if (!request.isOneWay())
             connection().close("sending a response failed, and part of it may have been sent");
@@ -120,6 +137,7 @@ public final class Exchange {
         if (isFailed) return false;
         assert !answered : "answered twice: " + request.command() + " of " + request.remote();
         answered = true;
+        release();
         return true;
     }
 }

@@ -54,8 +54,11 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     private boolean paused;
     /// Requests are paused because too many answers wait for all clients together, and some for this one.
     private boolean isCrowded;
-    /// Requests are queued for the loop's next pass.
+    /// Requests are queued for the loop's next pass, or until the connection's window opens.
     private boolean isQueued;
+
+    /// The window was open when the next frame began.
+    private boolean isInWindow;
     private long notedQueuedBytes;
     private long lastUsedNanos;
     private long lastDrainedNanos;
@@ -97,6 +100,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (message instanceof ByteBuf bytes) meter.add(ServerMetric.CLIENT_BYTES_RECEIVED, bytes.readableBytes());
         super.channelRead(ctx, message);
         noteUnfinished(internalBuffer().readableBytes());
+        if (!internalBuffer().isReadable()) connection.backlog().drained();
     }
 
     /// Netty's decoder would request more bytes whenever it produced no message, which is always the case
@@ -123,25 +127,42 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
             rejectLength(in, length);
         } else if (length > limits.frameBytes() - LENGTH_BYTES) {
             rejectTooLong(in, length);
-        } else if (in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
+        } else if (fitsWindow() && in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
+            isInWindow = false;
             receivedAny = true;
             hand(in.readSlice(LENGTH_BYTES + length));
         }
     }
 
     private boolean isItsTurn() {
-        if (isQueued) return false;
-        isQueued = !clients.turns().mayGoOn(this);
-        if (isQueued) connection.reading(false);
+        if (!clients.turns().mayGoOn(this)) queue();
         return !isQueued;
+    }
+
+    /// Asked when a frame begins, so that the rest of a large one waits in the socket.
+    private boolean fitsWindow() {
+        if (isQueued) return false;
+        if (!isInWindow) isInWindow = connection.window().isOpen();
+        if (isInWindow) return true;
+        queue();
+        meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
+        connection.window().whenOpen(() -> outbox.onLoop(this::goOn));
+        return false;
+    }
+
+    private void queue() {
+        isQueued = true;
+        connection.reading(false);
+        connection.backlog().paused(clients.now());
     }
 
     @Override
     public void goOn() {
         isQueued = false;
         if (closing || connection.isLeaving()) return;
-        connection.reading(!isCrowded);
+        if (unfinishedSinceNanos != COMPLETE) unfinishedSinceNanos = clients.now();
         readAgain();
+        connection.reading(connection.isLeaving() || (!isCrowded && !isQueued));
     }
 
     /// False while too many answers wait for this client: its requests then wait too, until
@@ -350,6 +371,9 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+        boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2;
+        if (isQueued && hasRoom && !closing && !connection.isLeaving())
+            new UnreadRequests(internalBuffer(), connection, clients, this::hand, outbox::onLoop).goOn();
         closing = true;
         super.channelInactive(ctx);
         clients.queued(-notedQueuedBytes);

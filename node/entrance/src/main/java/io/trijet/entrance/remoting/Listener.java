@@ -13,6 +13,7 @@ import io.trijet.config.RemotingLimits;
 import io.trijet.entrance.remoting.ClientChannel.Counts;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SocketWriter;
@@ -20,6 +21,7 @@ import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.PortTls;
 import io.trijet.runtime.tls.TlsMode;
+import io.trijet.shard.overload.InFlightLimit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -46,6 +48,7 @@ public final class Listener implements AutoCloseable {
     private final PortTls tls;
     private final FrameHandler handler;
     private final Counts counts;
+    private final InFlightLimit inFlight;
     private final Map<EventLoop, ClientChannels> clients = new LinkedHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
     private final List<ClientPort> ports = new CopyOnWriteArrayList<>();
@@ -61,7 +64,9 @@ public final class Listener implements AutoCloseable {
             PortTls tls,
             FrameHandler handler,
             Clock clock,
-            Meter meter) {
+            Meter meter,
+            MemoryBudget memory) {
+        this.inFlight = new InFlightLimit(clock, memory);
         this.loops = loops;
         this.limits = limits;
         this.openFiles = openFiles;
@@ -219,7 +224,7 @@ public final class Listener implements AutoCloseable {
         if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
         channel.config().setAllocator(SocketWriter.ALLOCATOR);
         var outbox = loops.outbox(channel);
-        var connection = new NettyConnection(channel, outbox);
+        var connection = new NettyConnection(channel, outbox, inFlight.newWindow());
         connections.add(connection);
         channel.closeFuture().addListener(_ -> connections.remove(connection));
         tls.accept(channel, () -> plain(channel));

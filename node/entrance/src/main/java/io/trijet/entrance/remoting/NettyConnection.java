@@ -8,6 +8,8 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.runtime.SocketWriter;
+import io.trijet.shard.overload.ClientWindow;
+import io.trijet.shard.overload.SendBacklog;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// Bytes pushed during a pass of the socket's loop are written together at its end; bytes from other threads
 /// are copied and passed to the loop. Closing first sends what was pushed before, as far as the socket accepts
 /// it.
-final class NettyConnection implements Connection {
+final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
     private static final Duration LINGERS = Duration.ofSeconds(1);
 
@@ -30,9 +32,12 @@ final class NettyConnection implements Connection {
     private final SocketWriter outbox;
     private final Address remote;
     private final AtomicBoolean isLeaving = new AtomicBoolean();
+    private final SendBacklog backlog = new SendBacklog();
+    private final ClientWindow window;
     private LongPredicate hasRoom = _ -> true;
 
-    NettyConnection(Channel channel, SocketWriter outbox) {
+    NettyConnection(Channel channel, SocketWriter outbox, ClientWindow window) {
+        this.window = window;
         this.channel = channel;
         this.outbox = outbox;
         this.remote = ProxyHeader.clientOf(channel);
@@ -144,6 +149,25 @@ final class NettyConnection implements Connection {
 
     private void closeSocket() {
         var _ = channel.close();
+    }
+
+    ClientWindow window() {
+        return window;
+    }
+
+    @Override
+    public SendBacklog backlog() {
+        return backlog;
+    }
+
+    @Override
+    public void requestBegan(long size) {
+        window.began(size);
+    }
+
+    @Override
+    public void requestEnded(long size) {
+        window.ended(size);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.trijet.config.RemotingLimits;
 import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
@@ -59,7 +60,8 @@ final class TransportRig implements Clock, AutoCloseable {
         closers.add(nodeTls::close);
         tls = new GrpcTls(nodeTls, List.of("localhost"), mayBePlain);
         port = new GrpcPort(loops, service, tls, new GrpcLimits(limits, 2 * MIB, CALLS, CALLS), this, meter);
-        var listener = new Listener(loops, limits, () -> 10_000, PortTls.OFF, (_, _) -> {}, this, meter);
+        var listener = new Listener(
+                loops, limits, () -> 10_000, PortTls.OFF, (_, _) -> {}, this, meter, MemoryBudget.standard());
         closers.add(listener::close);
         address = port.listen(listener, new Address("127.0.0.1", 0));
     }

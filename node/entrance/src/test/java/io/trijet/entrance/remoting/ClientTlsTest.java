@@ -8,6 +8,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
@@ -62,7 +63,8 @@ final class ClientTlsTest {
                 tls.clients(),
                 ClientTlsTest::echo,
                 new SystemClock(),
-                meter);
+                meter,
+                MemoryBudget.standard());
         open.add(listener);
         return listener.listen(new Address("127.0.0.1", 0)).port();
     }

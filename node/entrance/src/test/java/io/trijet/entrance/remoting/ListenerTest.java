@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Metric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.FrameHead;
 import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
@@ -64,7 +66,8 @@ class ListenerTest {
             PortTls.OFF,
             (frame, from) -> handler.received(frame, from),
             new SystemClock(),
-            meter);
+            meter,
+            MemoryBudget.standard());
 
     private static RemotingLimits limits() {
         return new RemotingLimits(
@@ -172,6 +175,38 @@ class ListenerTest {
         socket.getOutputStream().write(frame(longest + "x"));
         assertThat(isClosed(socket)).isTrue();
         awaitCount(ServerMetric.CLIENT_FRAMES_MALFORMED, 1);
+    }
+
+    @Test
+    void a_full_window_pauses_only_its_connection_and_one_way_requests_outlive_it() throws Exception {
+        long wholeWindow = 1 << 30;
+        var held = new LinkedBlockingQueue<Connection>();
+        handler = (frame, from) -> {
+            if (frame.byteSize() < 20) {
+                echo(frame, from);
+                return;
+            }
+            received.add("request " + FrameHead.read(frame).orElseThrow().opaque());
+            from.requestBegan(wholeWindow);
+            held.add(from);
+        };
+        var flooding = connect();
+        for (int opaque = 1; opaque <= 4; opaque++)
+            flooding.getOutputStream().write(request(10, opaque == 3 ? 0 : Frame.ONE_WAY, opaque, "x", 0));
+        awaitCount(ServerMetric.CLIENT_READING_PAUSED, 1);
+        requireServed("polite");
+        held.take().requestEnded(wholeWindow);
+        awaitCount(ServerMetric.CLIENT_READING_PAUSED, 2);
+
+        var connection = held.take();
+        var closed = new CountDownLatch(1);
+        connection.onClosed(loops.lane("test"), closed::countDown);
+        flooding.close();
+        await(closed);
+        connection.requestEnded(wholeWindow);
+
+        assertThat(held.poll(60, TimeUnit.SECONDS)).isNotNull();
+        assertThat(received).containsExactly("request 1", "polite", "request 2", "request 4");
     }
 
     /// A request as clients send it: `x` fills its header.
@@ -567,8 +602,15 @@ class ListenerTest {
                 1 << 20,
                 List.of());
         FrameHandler talkative = (_, connection) -> connection.push(MemorySegment.ofArray(new byte[64 * 1024]));
-        try (var other =
-                new Listener(loops, limits, () -> openFiles, PortTls.OFF, talkative, new SystemClock(), meter)) {
+        try (var other = new Listener(
+                loops,
+                limits,
+                () -> openFiles,
+                PortTls.OFF,
+                talkative,
+                new SystemClock(),
+                meter,
+                MemoryBudget.standard())) {
             var bound = other.listen(new Address("127.0.0.1", 0));
             var socket = new Socket(bound.host(), bound.port());
             sockets.add(socket);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Address;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.protocol.access.AddressRange;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
@@ -66,7 +67,8 @@ final class ProxyHeaderTest {
                 PortTls.OFF,
                 (_, from) -> senders.add(from.remote()),
                 new SystemClock(),
-                meter);
+                meter,
+                MemoryBudget.standard());
         var address = listener.listen(new Address("127.0.0.1", 0));
         socket.connect(new InetSocketAddress(address.host(), address.port()));
         socket.setSoTimeout(60_000);

@@ -6,12 +6,14 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Clock;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.runtime.Outboxes;
 import io.trijet.runtime.text.RejectionLog;
+import io.trijet.shard.overload.InFlightLimit;
 import io.trijet.world.RecordingMeter;
 import io.trijet.world.VirtualClock;
 import io.trijet.world.World;
@@ -76,7 +78,8 @@ public final class StreamAttack implements FuzzTarget {
             FrameCodec.decode(frame, Limits.DEFAULT);
         };
         var clients = new ClientChannels(channel.eventLoop(), shortTurns(channel.eventLoop()), STANDING);
-        var connection = new NettyConnection(channel, outbox);
+        var connection =
+                new NettyConnection(channel, outbox, new InFlightLimit(STANDING, MemoryBudget.standard()).newWindow());
         channel.pipeline().addLast(new ClientChannel(LIMITS, handler, clients, connection, outbox, counts));
         for (int at = 0; at < stream.length && channel.isOpen(); at += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, at, Math.min(pieceBytes, stream.length - at)));

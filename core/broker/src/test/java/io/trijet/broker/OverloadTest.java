@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.Frame;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.overload.InFlightLimit;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A producer offers much more than slow disks can take, to the leader (node 0) or to a node that forwards.
+final class OverloadTest {
+    private static final MemorySegment BODY = TestClient.bytes("x");
+    private static final long FSYNC_NANOS = Duration.ofMillis(150).toNanos();
+
+    private final TestCluster cluster = FloodingClient.cluster(2 << 20);
+
+    private FloodingClient connect(int number) {
+        cluster.nodes.forEach(node -> node.machine.disk().fsyncTakes(FSYNC_NANOS, FSYNC_NANOS));
+        var environment = cluster.node(number).machine.environment();
+        var limit = new InFlightLimit(environment.clock(), environment.memory());
+        return new FloodingClient(cluster.node(number), TestCluster.SHARD, Optional.of(limit.newWindow()));
+    }
+
+    private void offer(FloodingClient client, int seconds, int flag) {
+        for (int step = 0; step < 20 * seconds; step++) {
+            client.send(200, BODY, flag);
+            cluster.pass(Duration.ofMillis(50));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void sends_are_acknowledged_in_time_or_busy_and_not_stored(int node) {
+        var flood = connect(node);
+        offer(flood, 2, 0);
+        int atFirst = flood.acknowledged;
+        offer(flood, 4, 0);
+
+        assertThat(flood.acknowledged - atFirst).isGreaterThanOrEqualTo(2 * atFirst * 8 / 10);
+        assertThat(new TestClient(cluster, cluster.node(node))
+                        .sendMessage(FloodingClient.TOPIC, "polite")
+                        .code())
+                .isZero();
+        cluster.until(flood::isAnswered);
+        assertThat(flood.acknowledgedLate).isZero();
+        assertThat(flood.closes).isEmpty();
+        assertThat(flood.busy).isNotEmpty().allMatch(why -> why.contains("max-send-wait"));
+        assertThat(cluster.node(node).count(BrokerMetric.SENDS_SHED)).isEqualTo(flood.busy.size());
+        assertThat(FloodingClient.stored(cluster)).isEqualTo(flood.acknowledged + 1);
+        assertThat(flood.isIdle()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void one_way_sends_are_slowed_and_all_stored(int node) {
+        var flood = connect(node);
+        offer(flood, 2, Frame.ONE_WAY);
+        cluster.pass(Duration.ofSeconds(2));
+        assertThat(flood.isIdle()).isFalse();
+
+        cluster.until(flood::isIdle);
+
+        assertThat(FloodingClient.stored(cluster)).isEqualTo(8_000);
+    }
+
+    @Test
+    void a_window_opens_again_when_the_leader_dies() {
+        var flood = connect(1);
+        offer(flood, 1, 0);
+
+        cluster.node(0).kill();
+
+        cluster.until(flood::isAnswered);
+        assertThat(flood.closes).isNotEmpty();
+        assertThat(flood.isIdle()).isTrue();
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.environment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class MemoryBudgetTest {
+    private final MemoryBudget budget = new MemoryBudget(10_000);
+
+    @Test
+    void in_any_order_the_shares_fill_seventy_percent_of_the_heap_and_each_gets_its_own_part() {
+        var shares = new ArrayList<>(List.of(MemoryShare.values()));
+        shares.removeIf(share -> share.kind == MemoryShare.Kind.OFF_HEAP);
+        for (int first = 0; first < shares.size(); first++) {
+            Collections.rotate(shares, 1);
+            var accounts = shares.stream().map(budget::open).toList();
+            for (var account : accounts) while (account.hasRoom(10)) account.reserve(10);
+
+            assertThat(shares.stream().mapToLong(budget::usedBytes).sum()).isEqualTo(7_000);
+            assertThat(shares).allMatch(share -> budget.usedBytes(share) >= share.reservedBytes(10_000));
+            accounts.forEach(account -> account.set(0));
+        }
+    }
+
+    @Test
+    void accounts_of_one_share_add_up() {
+        var one = budget.open(MemoryShare.POLLS);
+        one.reserve(30);
+        one.release(10);
+        budget.open(MemoryShare.POLLS).set(5);
+
+        assertThat(one.heldBytes()).isEqualTo(20);
+        assertThat(budget.usedBytes(MemoryShare.POLLS)).isEqualTo(25);
+    }
+
+    @Test
+    void a_rejection_is_counted_and_names_its_share() {
+        assertThat(budget.open(MemoryShare.STATE).reject()).contains("state", "TRIJET_NODE_HEAP");
+        assertThat(budget.rejectionCount(MemoryShare.STATE)).isOne();
+        assertThat(budget.rejectionCount(MemoryShare.POLLS)).isZero();
+    }
+}

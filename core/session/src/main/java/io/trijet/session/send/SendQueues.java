@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.send;
+
+import io.trijet.environment.Environment;
+import io.trijet.environment.Meter;
+import io.trijet.grpc.wire.Code;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.GrpcClientConnection;
+import io.trijet.session.call.SessionLane;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.overload.ClientWindow;
+import io.trijet.shard.overload.InFlightLimit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/// Queues each connection's send calls while its `ClientWindow` is closed, in order of arrival.
+///
+/// The transport keeps reading, so the connection's other calls go on. A call that has used two thirds of its time here
+/// is rejected as busy, while its client still waits. Owned by the session lane.
+public final class SendQueues {
+    /// The objects of a call, beside the bytes of its request.
+    private static final int CALL_BYTES = 1 << 10;
+
+    /// Calls begun or rejected in one task.
+    private static final int STEP_CALLS = 256;
+
+    private final SessionLane lane;
+    private final InFlightLimit limit;
+    private final Meter meter;
+    private final Map<GrpcClientConnection, Queue> queues = new HashMap<>();
+
+    private record Send(Call call, long bytes, Runnable work) {}
+
+    public SendQueues(SessionLane lane, Environment environment) {
+        this.lane = lane;
+        limit = new InFlightLimit(environment.clock(), environment.memory());
+        meter = environment.meter();
+    }
+
+    /// Runs `work` now or later, unless the call is rejected or cancelled first.
+    public void add(Call call, long requestBytes, Runnable work) {
+        queues.computeIfAbsent(call.caller().connection(), Queue::new)
+                .add(new Send(call, CALL_BYTES + requestBytes, work));
+    }
+
+    /// The calls of one connection. It exists while there are any.
+    private final class Queue {
+        private final GrpcClientConnection connection;
+        private final ClientWindow window = limit.newWindow();
+        private final SequencedMap<Call, Send> waiting = new LinkedHashMap<>();
+        private boolean isResumeDue;
+
+        Queue(GrpcClientConnection connection) {
+            this.connection = connection;
+        }
+
+        void add(Send send) {
+            if (waiting.isEmpty() && window.isOpen()) {
+                begin(send);
+                return;
+            }
+            waiting.put(send.call, send);
+            send.call.whenOver(() -> {
+                waiting.remove(send.call);
+                endIfIdle();
+            });
+            resumeLater();
+        }
+
+        private void begin(Send send) {
+            window.began(send.bytes);
+            send.call.whenOver(() -> {
+                window.ended(send.bytes);
+                endIfIdle();
+            });
+            send.call.guard(send.work);
+        }
+
+        private void endIfIdle() {
+            if (waiting.isEmpty() && window.isEmpty()) queues.remove(connection, this);
+        }
+
+        private void resumeLater() {
+            if (isResumeDue || waiting.isEmpty()) return;
+            isResumeDue = true;
+            window.whenOpen(() -> lane.yieldThen(this::resume));
+        }
+
+        private void resume() {
+            isResumeDue = false;
+            for (int left = STEP_CALLS; left > 0 && !waiting.isEmpty() && window.isOpen(); left--) {
+                var next = waiting.pollFirstEntry().getValue();
+                if (next.call.isRunningOut()) shed(next.call);
+                else begin(next);
+            }
+            resumeLater();
+        }
+
+        private void shed(Call call) {
+            meter.add(BrokerMetric.SENDS_SHED, 1);
+            call.reject(Code.TOO_MANY_REQUESTS, "[OVERLOAD] the send waited too long behind others; send less at once");
+        }
+    }
+}

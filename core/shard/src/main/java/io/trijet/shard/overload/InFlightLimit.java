@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.overload;
+
+import io.trijet.environment.Clock;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Limits the requests that the clients of one protocol have in flight on a node, and divides that among them.
+///
+/// The limit is what the node has lately completed in a quarter of a second, so a request waits about that long behind
+/// others however slow the disks are. A connection may hold a multiple of what is still free: one alone gets most of
+/// the
+/// limit, several get equal parts, and some is always left for the next (dynamic thresholds; Choudhury and Hahne,
+/// 1998).
+/// Thread-safe.
+public final class InFlightLimit {
+    /// Both protocols together stay below the defaults of `max-forwarded`, `max-parked` and `lane-limit`.
+    static final int MAX_COUNT = 4096;
+    static final long MIN_BYTES = 2 << 20;
+    static final long MAX_BYTES = 16 << 20;
+    static final long PERIOD_NANOS = 250_000_000L;
+    private static final int TIMES_FREE = 4;
+
+    private final Clock clock;
+    private final MemoryBudget memory;
+    private final AtomicInteger count = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong completedBytes = new AtomicLong();
+    private final AtomicLong periodStartNanos;
+    private volatile long limitBytes = MIN_BYTES;
+
+    public InFlightLimit(Clock clock, MemoryBudget memory) {
+        this.clock = clock;
+        this.memory = memory;
+        periodStartNanos = new AtomicLong(clock.nanos());
+    }
+
+    /// The window of a new connection.
+    public ClientWindow newWindow() {
+        return new ClientWindow(this);
+    }
+
+    /// True if a connection that holds so much may begin another request.
+    boolean admits(int heldCount, long heldBytes) {
+        long freeMemory = memory.limitBytes(MemoryShare.REQUESTS) - memory.usedBytes(MemoryShare.REQUESTS);
+        return heldCount < TIMES_FREE * (MAX_COUNT - count.get())
+                && heldBytes < TIMES_FREE * (limitBytes - bytes.get())
+                && heldBytes < freeMemory;
+    }
+
+    void began(long size) {
+        count.incrementAndGet();
+        bytes.addAndGet(size);
+    }
+
+    void ended(long size) {
+        count.decrementAndGet();
+        bytes.addAndGet(-size);
+        completedBytes.addAndGet(size);
+        long now = clock.nanos();
+        long start = periodStartNanos.get();
+        if (now - start >= PERIOD_NANOS && periodStartNanos.compareAndSet(start, now))
+            limitBytes = Math.clamp(completedBytes.getAndSet(0) / ((now - start) / PERIOD_NANOS), MIN_BYTES, MAX_BYTES);
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.overload;
+
+/// Estimates how long the sends of one connection have waited in sockets and in the client before the node read them.
+///
+/// Clients stamp each send with their own clock. The estimate is how far these stamps have fallen behind the node's
+/// clock since the backlog began, so the clocks need not agree. A client may also set any stamp, so the estimate counts
+/// only once the node has been behind that connection for a second without a break. Owned by the connection's loop.
+public final class SendBacklog {
+    static final long STANDING_NANOS = 1_000_000_000L;
+
+    /// Shedding ends after this time without a pause, or without a send that is in time.
+    static final long PATIENCE_NANOS = 3_000_000_000L;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    /// A connection whose transport reports its backlog.
+    public interface Source {
+        SendBacklog backlog();
+    }
+
+    private enum State {
+        NONE,
+        GROWING,
+        STANDING
+    }
+
+    private State state = State.NONE;
+    private long beganNanos;
+    private long pausedNanos;
+    private long inTimeNanos;
+    // The node's clock minus the stamp of the send that waited least, and that stamp.
+    private long leastLagMillis;
+    private long leastLagBornMillis;
+
+    /// The node stopped reading although a request was there.
+    public void paused(long nowNanos) {
+        if (state == State.NONE || nowNanos - pausedNanos > PATIENCE_NANOS) {
+            state = State.GROWING;
+            beganNanos = nowNanos;
+            leastLagMillis = UNKNOWN;
+        }
+        pausedNanos = nowNanos;
+    }
+
+    /// The node has read all that has arrived. That does not end a standing backlog, which is mostly in the client.
+    public void drained() {
+        if (state == State.GROWING) state = State.NONE;
+    }
+
+    public boolean exists() {
+        return state != State.NONE;
+    }
+
+    /// Takes the stamp of the next send, and returns whether it has waited for longer than `maxWaitNanos`.
+    public boolean isLate(long bornMillis, long nowNanos, long maxWaitNanos) {
+        long lagMillis = nowNanos / 1_000_000 - bornMillis;
+        if (lagMillis < leastLagMillis) {
+            leastLagMillis = lagMillis;
+            leastLagBornMillis = bornMillis;
+        }
+        if (state == State.GROWING && nowNanos - beganNanos >= STANDING_NANOS) {
+            state = State.STANDING;
+            inTimeNanos = nowNanos;
+        }
+        if (state != State.STANDING) return false;
+        // Stamps that stand still or go back do not come from a clock.
+        boolean isLate = bornMillis > leastLagBornMillis && lagMillis - leastLagMillis > maxWaitNanos / 1_000_000;
+        if (!isLate) inTimeNanos = nowNanos;
+        if (nowNanos - pausedNanos > PATIENCE_NANOS || nowNanos - inTimeNanos > PATIENCE_NANOS) state = State.NONE;
+        return isLate && state == State.STANDING;
+    }
+}

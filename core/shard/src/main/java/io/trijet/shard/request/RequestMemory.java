@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.request;
+
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Request;
+
+/// Accounts for the requests that one component keeps: in the memory budget, and in their connections' windows.
+///
+/// Each `hold` is followed by one `release` of the same request. Thread-safe.
+public final class RequestMemory {
+    /// The objects of a request and of its pending response, without their texts.
+    private static final int OBJECT_BYTES = 640;
+
+    /// Requests up to this size, other than sends, are admitted at the budget: most of them free memory.
+    private static final int SMALL_BYTES = 4 << 10;
+
+    /// A component that holds less admits anything, so that other users of the share cannot stop it.
+    private static final int GUARANTEED_BYTES = 128 << 10;
+
+    private final MemoryAccount account;
+
+    public RequestMemory(MemoryBudget budget) {
+        account = budget.open(MemoryShare.REQUESTS);
+    }
+
+    public boolean admits(ArrivedRequest request) {
+        long bytes = heapBytes(request);
+        return (bytes <= SMALL_BYTES && !(request.content() instanceof Request.Send))
+                || account.heldBytes() < GUARANTEED_BYTES
+                || account.hasRoom(bytes);
+    }
+
+    /// Counts a request that was not admitted, and returns the reason.
+    public String reject() {
+        return account.reject();
+    }
+
+    public void hold(ArrivedRequest request) {
+        account.reserve(heapBytes(request));
+        if (!request.isPoll())
+            request.connection()
+                    .requestBegan(headBytes(request) + request.body().byteSize());
+    }
+
+    public void release(ArrivedRequest request) {
+        account.release(heapBytes(request));
+        if (!request.isPoll())
+            request.connection()
+                    .requestEnded(headBytes(request) + request.body().byteSize());
+    }
+
+    /// A body in a socket's buffer is not kept, but a batch keeps 8 bytes for each message of at least 22.
+    private static long heapBytes(ArrivedRequest request) {
+        var body = request.body();
+        if (!body.isNative() || !(request.content() instanceof Request.Send send))
+            return headBytes(request) + body.byteSize();
+        return headBytes(request) + (send.isBatch() ? body.byteSize() / 3 : 0);
+    }
+
+    /// Fields are kept both encoded and decoded.
+    private static long headBytes(ArrivedRequest request) {
+        return OBJECT_BYTES + 2L * request.fields().bytes();
+    }
+}

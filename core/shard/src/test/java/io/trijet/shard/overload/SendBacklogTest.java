@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class SendBacklogTest {
+    private static final long MAX_WAIT_NANOS = 1_500_000_000L;
+    private static final long CLIENT_MILLIS = 1_700_000_000_000L;
+
+    private final SendBacklog backlog = new SendBacklog();
+
+    /// The times, every 100 ms of ten seconds with pauses, at which a send is late.
+    private List<Long> lateAt(LongUnaryOperator stampAt, boolean drains) {
+        var late = new ArrayList<Long>();
+        for (long millis = 0; millis < 10_000; millis += 100) {
+            backlog.paused(millis * 1_000_000);
+            if (backlog.isLate(CLIENT_MILLIS + stampAt.applyAsLong(millis), millis * 1_000_000, MAX_WAIT_NANOS))
+                late.add(millis);
+            if (drains && millis % 500 == 0) backlog.drained();
+        }
+        return late;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, -3_600_000, 3_600_000})
+    void a_send_is_late_beyond_the_limit_whatever_the_clients_clock_shows(long skewMillis) {
+        assertThat(lateAt(millis -> skewMillis + millis / 2, false)).startsWith(3_100L);
+    }
+
+    @Test
+    void a_backlog_that_does_not_grow_is_served() {
+        assertThat(lateAt(millis -> millis, false)).isEmpty();
+    }
+
+    @Test
+    void a_constant_stamp_is_ignored() {
+        assertThat(lateAt(_ -> 0, false)).isEmpty();
+    }
+
+    @Test
+    void stamps_are_ignored_while_the_node_catches_up_now_and_then() {
+        assertThat(lateAt(millis -> millis / 10, true)).isEmpty();
+    }
+
+    @Test
+    void a_clock_that_is_set_back_costs_three_seconds_at_most() {
+        assertThat(lateAt(millis -> millis < 4_000 ? millis / 10 * 9 : millis - 3_000, false))
+                .startsWith(4_000L)
+                .endsWith(6_900L);
+    }
+
+    @Test
+    void shedding_ends_with_the_pauses() {
+        lateAt(millis -> millis, false);
+
+        assertThat(backlog.isLate(CLIENT_MILLIS + 10_000, 12_000_000_000L, MAX_WAIT_NANOS))
+                .isTrue();
+        assertThat(backlog.isLate(CLIENT_MILLIS + 12_000, 12_000_000_000L, MAX_WAIT_NANOS))
+                .isFalse();
+        assertThat(backlog.isLate(CLIENT_MILLIS + 12_000, 14_000_000_000L, MAX_WAIT_NANOS))
+                .isFalse();
+        assertThat(backlog.exists()).isFalse();
+    }
+}

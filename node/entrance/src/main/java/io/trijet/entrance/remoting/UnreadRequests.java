@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.buffer.ByteBuf;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameHead;
+import java.lang.foreign.MemorySegment;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/// The requests that were still waiting for their turn when their client closed the connection.
+///
+/// A one-way sender may close as soon as it has written, so its requests are handled at the usual pace. The others are
+/// dropped: their client may have repeated them elsewhere. Owned by the connection's loop.
+final class UnreadRequests implements FairScheduler.Client {
+    private final ByteBuf bytes;
+    private final NettyConnection connection;
+    private final ClientChannels clients;
+    private final Consumer<ByteBuf> handler;
+    private final Executor loop;
+
+    /// Takes the readable bytes of `unread`, which begin with a frame.
+    UnreadRequests(
+            ByteBuf unread,
+            NettyConnection connection,
+            ClientChannels clients,
+            Consumer<ByteBuf> handler,
+            Executor loop) {
+        bytes = unread.readRetainedSlice(unread.readableBytes());
+        this.connection = connection;
+        this.clients = clients;
+        this.handler = handler;
+        this.loop = loop;
+        clients.unfinished(bytes.capacity());
+    }
+
+    @Override
+    public void goOn() {
+        while (hasFrame()) {
+            if (!connection.window().isOpen()) {
+                connection.window().whenOpen(() -> loop.execute(this::goOn));
+                return;
+            }
+            if (!clients.turns().mayGoOn(this)) return;
+            var frame = bytes.readSlice(Integer.BYTES + bytes.getInt(bytes.readerIndex()));
+            if (FrameHead.read(MemorySegment.ofBuffer(frame.nioBuffer()))
+                    .filter(Frame::isOneWay)
+                    .isPresent()) handler.accept(frame);
+        }
+        clients.unfinished(-bytes.capacity());
+        bytes.release();
+    }
+
+    private boolean hasFrame() {
+        if (bytes.readableBytes() < Integer.BYTES) return false;
+        int length = bytes.getInt(bytes.readerIndex());
+        return length > 0 && length <= bytes.readableBytes() - Integer.BYTES;
+    }
+}
