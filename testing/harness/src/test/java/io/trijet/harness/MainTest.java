@@ -19,6 +19,7 @@ final class MainTest {
                 "bench consume --help",
                 "bench capacity --help",
                 "bench turns --help",
+                "bench overload --help",
                 "chaos --help",
                 "failover --help",
                 "bug --help"

@@ -139,7 +139,7 @@ public record BenchReport(
                     rounded(system.getSystemLoadAverage()));
         }
 
-        String toText() {
+        public String toText() {
             return String.format(
                     Locale.ROOT,
                     "machine: %d processors, %s, Java %s, load average before the start %.2f%n",

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /// gRPC listener. `brokers`: the ids, by name, of the processes whose CPU time is measured. `description`: text for the
 /// report. `user`: the user that sends the load. `own`: empty unless the harness started a Trijet cluster.
 /// `directory`: where the brokers store their data, if that is known.
-record BenchTarget(
+public record BenchTarget(
         String nameServers,
         String endpoints,
         Map<String, Long> brokers,
@@ -42,7 +42,7 @@ record BenchTarget(
     }
 
     /// The same without users or TLS, and with these configuration keys.
-    static BenchTarget start(ClusterShape shape, Path below, Map<String, String> settings)
+    public static BenchTarget start(ClusterShape shape, Path below, Map<String, String> settings)
             throws Failure, InterruptedException {
         return start(shape, below, ClusterSecurity.NONE, settings);
     }
@@ -75,7 +75,7 @@ record BenchTarget(
     }
 
     /// A cluster of another product.
-    static BenchTarget of(PeerCluster cluster) {
+    public static BenchTarget of(PeerCluster cluster) {
         var description = cluster.describe() + onDisk(cluster.directory());
         return new BenchTarget(
                 cluster.addresses(),
@@ -133,7 +133,7 @@ record BenchTarget(
     }
 
     /// The terms of all groups, added up: it grows with every election. Empty where that cannot be asked.
-    OptionalLong terms() throws InterruptedException {
+    public OptionalLong terms() throws InterruptedException {
         return own.isPresent() ? own.get().terms() : OptionalLong.empty();
     }
 

@@ -5,10 +5,10 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /// Closes resources that are no longer needed, ignoring errors.
-final class Quietly {
+public final class Quietly {
     private Quietly() {}
 
-    static void close(Closeable what) {
+    public static void close(Closeable what) {
         try {
             what.close();
         } catch (IOException e) {

@@ -17,11 +17,12 @@ import java.util.stream.IntStream;
 
 /// A send request that is encoded once; only the bytes that differ between messages are rewritten. The load generator
 /// therefore takes almost no CPU from the broker on the same machine.
-final class SendTemplate {
+public final class SendTemplate {
     /// Where a frame with a binary header has its opaque.
     static final int OPAQUE = FrameCodec.PREFIX_BYTES + 5;
 
     private static final int ID_DIGITS = 32;
+    private static final int MILLIS_DIGITS = 13;
     /// No other part of the frame looks like it.
     private static final String ID_MARK = "?".repeat(ID_DIGITS);
 
@@ -29,16 +30,20 @@ final class SendTemplate {
 
     private final byte[] frame;
     private final int[] idsAt;
+    private final int bornAt;
 
-    private SendTemplate(byte[] frame, int[] idsAt) {
+    private SendTemplate(byte[] frame, int[] idsAt, int bornAt) {
         this.frame = frame;
         this.idsAt = idsAt;
+        this.bornAt = bornAt;
     }
 
     /// `count` messages to one queue, as one request. `identity`: fields that say whose it is.
-    static SendTemplate of(String topic, String brokerName, int queueId, int count, byte[] body, Fields identity) {
+    public static SendTemplate of(
+            String topic, String brokerName, int queueId, int count, byte[] body, Fields identity) {
         var properties = MessageProperties.ofEncoded("UNIQ_KEY\u0001" + ID_MARK + "\u0002WAIT\u0001true\u0002");
         boolean isBatch = count > 1;
+        var born = Long.toString(System.currentTimeMillis());
         var fields = Fields.builder()
                 .addAll(identity)
                 .add("a", "trijet-bench")
@@ -47,7 +52,7 @@ final class SendTemplate {
                 .add("d", 4)
                 .add("e", queueId)
                 .add("f", 0)
-                .add("g", System.currentTimeMillis())
+                .add("g", born)
                 .add("h", 0)
                 .add("i", isBatch ? "WAIT\u0001true\u0002" : properties.encodedText())
                 .add("m", isBatch)
@@ -64,7 +69,8 @@ final class SendTemplate {
                 fields,
                 isBatch ? batch(count, body, properties) : MemorySegment.ofArray(body));
         var bytes = FrameCodec.encode(frame).toArray(ValueLayout.JAVA_BYTE);
-        return new SendTemplate(bytes, findIds(bytes));
+        var text = new String(bytes, StandardCharsets.ISO_8859_1);
+        return new SendTemplate(bytes, findIds(text), text.indexOf(born));
     }
 
     private static MemorySegment batch(int count, byte[] body, MessageProperties properties) {
@@ -73,18 +79,17 @@ final class SendTemplate {
         return BatchBody.encode(parts);
     }
 
-    private static int[] findIds(byte[] bytes) {
-        var text = new String(bytes, StandardCharsets.ISO_8859_1);
+    private static int[] findIds(String text) {
         return IntStream.iterate(text.indexOf(ID_MARK), at -> at >= 0, at -> text.indexOf(ID_MARK, at + ID_DIGITS))
                 .toArray();
     }
 
-    int bytes() {
+    public int bytes() {
         return frame.length;
     }
 
     /// Copies the request to `target`, with this opaque and ids made of `run` and the messages' numbers.
-    void write(byte[] target, int at, int opaque, long run, long firstNumber) {
+    public void write(byte[] target, int at, int opaque, long run, long firstNumber) {
         System.arraycopy(frame, 0, target, at, frame.length);
         for (int i = 0; i < 4; i++) target[at + OPAQUE + i] = (byte) (opaque >> (24 - 8 * i));
         long number = firstNumber;
@@ -92,6 +97,12 @@ final class SendTemplate {
             putHex(target, at + idAt, run);
             putHex(target, at + idAt + 16, number++);
         }
+    }
+
+    /// Replaces the born timestamp of the request that was written at `at`.
+    public void stamp(byte[] target, int at, long bornMillis) {
+        long rest = bornMillis;
+        for (int i = MILLIS_DIGITS - 1; i >= 0; i--, rest /= 10) target[at + bornAt + i] = (byte) ('0' + rest % 10);
     }
 
     private static void putHex(byte[] target, int at, long value) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The topics of a load.
-final class Topics {
+public final class Topics {
     private static final Duration ROUTED_WITHIN = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -26,7 +26,17 @@ final class Topics {
                 made.incrementAndGet();
             }
         }
-        // A client that does not find the topic would send to a default one with other queues.
-        Polling.retry(ROUTED_WITHIN, POLL, () -> admin.route(names.getLast()));
+        awaitRouted(admin, names.getLast());
+    }
+
+    /// The same for one topic.
+    public static void create(ClusterAdmin admin, String name, int queues) throws Failure, InterruptedException {
+        admin.createTopic(name, queues, Permission.READ_WRITE);
+        awaitRouted(admin, name);
+    }
+
+    /// A client that does not find the topic would send to a default one with other queues.
+    private static void awaitRouted(ClusterAdmin admin, String name) throws Failure, InterruptedException {
+        Polling.retry(ROUTED_WITHIN, POLL, () -> admin.route(name));
     }
 }

@@ -5,6 +5,7 @@ import io.trijet.harness.bench.BenchCommand;
 import io.trijet.harness.bench.ReadCommand;
 import io.trijet.harness.bench.TurnsCommand;
 import io.trijet.harness.capacity.CapacityCommand;
+import io.trijet.harness.overload.OverloadCommand;
 import io.trijet.tools.exit.Failure;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         header = "Measure throughput and latency; compare the modes",
-        subcommands = {CapacityCommand.class, ReadCommand.class, TurnsCommand.class},
+        subcommands = {CapacityCommand.class, OverloadCommand.class, ReadCommand.class, TurnsCommand.class},
         mixinStandardHelpOptions = true,
         description = {
             "Measures a temporary cluster, started on free ports"

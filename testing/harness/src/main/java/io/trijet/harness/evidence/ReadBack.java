@@ -55,7 +55,7 @@ public final class ReadBack implements AutoCloseable {
     /// Reads all queues of a topic that the node's name server lists, and those already known.
     public void readTopic(Replica node, String topic, Collection<QueueName> known, Reader reader)
             throws IOException, InterruptedException {
-        for (var queue : queues(node, topic, known)) read(node, queue, reader);
+        for (var queue : queues(node, topic, known)) read(node, queue, 0, reader);
     }
 
     private SequencedSet<QueueName> queues(Replica node, String topic, Collection<QueueName> known)
@@ -76,9 +76,9 @@ public final class ReadBack implements AutoCloseable {
         return queues;
     }
 
-    /// Reads one queue from its first message to the last that the node serves.
-    private void read(Replica node, QueueName queue, Reader reader) throws IOException, InterruptedException {
-        long offset = 0;
+    /// Reads one queue from offset `from` to the last that the node serves.
+    public void read(Replica node, QueueName queue, long from, Reader reader) throws IOException, InterruptedException {
+        long offset = from;
         int emptyAnswers = 0;
         while (true) {
             var response = call(node.brokerAddress(), pull(queue, offset));

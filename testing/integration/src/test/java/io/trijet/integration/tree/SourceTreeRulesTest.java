@@ -75,6 +75,7 @@ final class SourceTreeRulesTest {
             "FuzzCampaign.java",
             "EarlierBuild.java",
             "BuildRounds.java",
+            "GeneratorProcess.java",
             // An operator's command, which runs the keytool of the Java runtime.
             "Issuer.java");
 

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.overload;
+
+import io.trijet.harness.grpc.GrpcAccess;
+import java.util.Optional;
+/// What a load generator sends, and where. `connections`: to each node. `window`: the sends in flight in a closed
+/// loop. `backlogMillis`: how long a lean client keeps a send that it cannot write.
+
+record GeneratorPlan(
+        LoadKind kind,
+        String nameServers,
+        String endpoints,
+        int bodyBytes,
+        int connections,
+        int window,
+        int backlogMillis) {
+    static final String TOPIC = "overload";
+    /// For each broker name.
+    static final int QUEUES = 8;
+
+    GrpcAccess grpc() {
+        return new GrpcAccess(endpoints, Optional.empty());
+    }
+}

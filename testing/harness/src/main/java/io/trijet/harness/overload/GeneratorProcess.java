@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.overload;
+
+import io.trijet.harness.cluster.CleanUp;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.io.IOException;
+import java.nio.file.Path;
+/// A running `LoadGenerator`. Used by one thread.
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseable {
+    private static final int QUOTED_LINES = 5;
+    /// The serial collector takes at most one core from the nodes.
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-Xms1g",
+            "-Xmx2g",
+            "-XX:MaxDirectMemorySize=2g",
+            "-XX:+UseSerialGC",
+            "-XX:+UseCompactObjectHeaders",
+            "-XX:+ExitOnOutOfMemoryError",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow");
+
+    static GeneratorProcess start() throws Failure {
+        var command = new ArrayList<>(JVM_OPTIONS);
+        command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), LoadGenerator.class.getName()));
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // They could name a second collector.
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+        try {
+            var process = builder.start();
+            return new GeneratorProcess(process, CleanUp.of("end-load-generator", process::destroyForcibly));
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// Starts the clients, which send nothing yet.
+    void prepare(GeneratorPlan plan) throws Failure {
+        ask(plan);
+    }
+
+    /// Returns when the offer's time is over, with the milliseconds that the generator spent collecting garbage.
+    long offer(Offer offer) throws Failure {
+        return Long.parseLong(ask(offer));
+    }
+
+    /// Reads the messages of the last offer back.
+    SendTotals verify() throws Failure {
+        return LoadGenerator.JSON.readValue(ask("verify"), SendTotals.class);
+    }
+
+    private String ask(Object request) throws Failure {
+        try {
+            process.outputWriter()
+                    .append(LoadGenerator.JSON.writeValueAsString(request))
+                    .append('\n')
+                    .flush();
+            var other = new ArrayDeque<String>();
+            for (var line = process.inputReader().readLine();
+                    line != null;
+                    line = process.inputReader().readLine()) {
+                if (line.startsWith(LoadGenerator.REPLY)) return line.substring(LoadGenerator.REPLY.length());
+                other.add(line);
+                if (other.size() > QUOTED_LINES) other.remove();
+            }
+            throw new IOException("it exited after printing " + other);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private static Failure failure(IOException e) {
+        return new Failure(
+                ExitCode.TRY_AGAIN,
+                "the load generator failed: " + e.getMessage(),
+                "if it ran out of memory, reduce --size or --connections",
+                e);
+    }
+
+    @Override
+    public void close() {
+        cleanUp.close();
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.overload;
+
+import io.trijet.environment.Address;
+import io.trijet.harness.bench.SendTemplate;
+import io.trijet.protocol.Fields;
+/// A remoting connection that writes pre-encoded sends without waiting for responses. A send's number is its opaque,
+/// and its born timestamp is the time at which it was due.
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.MalformedFrameException;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+final class LeanRemotingChannel implements SendChannel {
+    private final OfferRound round;
+    private final LeanSocket link;
+    /// One for each queue, all of one length.
+    private final List<SendTemplate> templates;
+    /// Only for a closed loop, whose window bounds it. In an open loop the number tells when a send started.
+    private final Map<Integer, Long> startNanosByNumber = new ConcurrentHashMap<>();
+    /// Owned by the sending thread, as is `sentCount`.
+    private final byte[] request;
+    private int sentCount;
+
+    private LeanRemotingChannel(OfferRound round, LeanSocket link, List<SendTemplate> templates) {
+        this.round = round;
+        this.link = link;
+        this.templates = templates;
+        this.request = new byte[templates.getFirst().bytes()];
+    }
+
+    static SendChannel.Source to(String brokerName, Address leader, int bodyBytes) {
+        var body = NumberedBody.blank(bodyBytes);
+        var templates = IntStream.range(0, GeneratorPlan.QUEUES)
+                .mapToObj(queue -> SendTemplate.of(GeneratorPlan.TOPIC, brokerName, queue, 1, body, Fields.NONE))
+                .toList();
+        return round -> {
+            var channel = new LeanRemotingChannel(round, LeanSocket.connect(leader), templates);
+            channel.link.startReading(round, channel::readFrame);
+            return channel;
+        };
+    }
+
+    @Override
+    public void send(int number, long startNanos) throws IOException {
+        if (round.offer().isClosedLoop()) startNanosByNumber.put(number, startNanos);
+        var template = templates.get(sentCount++ % templates.size());
+        template.write(request, 0, number, round.offer().id(), number);
+        template.stamp(request, 0, round.epochMillis(startNanos));
+        link.out().write(NumberedBody.mark(request, round.offer().id(), number));
+    }
+
+    private void readFrame() throws IOException {
+        try {
+            int length = link.in().readInt();
+            var bytes = new byte[FrameCodec.frameBytes(length, Limits.DEFAULT)];
+            ByteBuffer.wrap(bytes).putInt(length);
+            link.in().readFully(bytes, Integer.BYTES, length);
+            var frame = FrameCodec.decode(MemorySegment.ofArray(bytes), Limits.DEFAULT);
+            if (frame.isResponse())
+                round.ended(frame.opaque(), SendEnd.ofCode(frame.code()), takeStartNanos(frame.opaque()));
+        } catch (MalformedFrameException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private long takeStartNanos(int number) throws IOException {
+        if (!round.offer().isClosedLoop()) return round.offer().dueNanos(number);
+        var start = startNanosByNumber.remove(number);
+        if (start == null) throw new IOException("response to a request that was not sent: opaque " + number);
+        return start;
+    }
+
+    @Override
+    public void flush() throws IOException {
+        link.out().flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        link.socket().close();
+    }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.overload;
+
+import java.util.Locale;
+/// The clients that can overload a cluster. Version 5 clients have no one-way send.
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+enum LoadKind {
+    /// Synchronous threads of the official remoting producer, on a cluster that has just started.
+    COLD,
+    ASYNC,
+    ONE_WAY,
+    GRPC,
+    LEAN,
+    LEAN_GRPC;
+
+    static LoadKind parse(String word) {
+        return Stream.of(values())
+                .filter(kind -> kind.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown load '" + word + "': "
+                        + Stream.of(values()).map(LoadKind::word).collect(Collectors.joining(", "))));
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    boolean isGrpc() {
+        return this == GRPC || this == LEAN_GRPC;
+    }
+
+    boolean isLean() {
+        return this == LEAN || this == LEAN_GRPC;
+    }
+}

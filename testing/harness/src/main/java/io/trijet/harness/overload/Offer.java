@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.overload;
+
+import java.util.concurrent.TimeUnit;
+/// The schedule of one step: `perSecond` sends for `seconds`, whatever becomes of them, or a closed loop if `perSecond`
+/// is 0. Sends are numbered from 0, and `id` tells them from those of other steps.
+
+record Offer(int id, long perSecond, int seconds) {
+    /// Each send costs a few bits.
+    static final int MAX_SENDS = 1 << 29;
+
+    Offer {
+        if (perSecond * seconds > MAX_SENDS)
+            throw new IllegalArgumentException(perSecond + " sends per second for " + seconds + " s are more than the "
+                    + MAX_SENDS + " that a step can record");
+    }
+
+    boolean isClosedLoop() {
+        return perSecond == 0;
+    }
+
+    long count() {
+        return isClosedLoop() ? MAX_SENDS : perSecond * seconds;
+    }
+
+    long nanos() {
+        return TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    /// When a send of an open loop is due, counted from the start.
+    long dueNanos(int number) {
+        return TimeUnit.SECONDS.toNanos(number) / perSecond;
+    }
+}

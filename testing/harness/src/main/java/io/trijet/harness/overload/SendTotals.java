@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.overload;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+/// What became of the sends of one step.
+///
+/// `offered`: passed to the official client, or written by the lean one. `dropped`: due, but never offered.
+/// `acknowledgedBySecond`: acknowledgements within the timeout, by the second of the step in which they arrived.
+/// `timedOut`: without an outcome within the timeout, including `acknowledgedLate` and `busyLate`. `slowestMillis`:
+/// among the sends that ended. `storage`: empty if the topic could not be read back.
+
+record SendTotals(
+        long offered,
+        long dropped,
+        List<Long> acknowledgedBySecond,
+        long busy,
+        long timedOut,
+        long acknowledgedLate,
+        long busyLate,
+        Map<String, Long> failures,
+        Optional<Double> slowestMillis,
+        Optional<Storage> storage) {
+    /// How many sends were found in the topic, how many of those had timed out, and how many acknowledged ones were
+    /// not.
+    record Storage(long stored, long timedOut, long lost) {}
+
+    double acknowledgedPerSecond() {
+        return acknowledgedBySecond.stream().mapToLong(count -> count).average().orElseThrow();
+    }
+
+    long failed() {
+        return failures.values().stream().mapToLong(count -> count).sum();
+    }
+}
