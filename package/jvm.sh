@@ -115,23 +115,8 @@ lowest_limit() {
   printf '%s' "$lowest"
 }
 
-# Whether these arguments of 'server', their file or the environment set a limit or the broker names, each of which needs
-# heap: the usual ones fit into any.
-sets_limits() {
-  local before= word
-  [ -z "${TRIJET_GROUPS:-}" ] && ! compgen -e TRIJET_MAX_ >/dev/null || return 0
-  for word in "$@"; do
-    case $word in *max-*=* | *groups=*) return 0 ;; -c?* | --config=*) before=-c word=${word#-c} word=${word#--config=} ;; esac
-    if [ "$before" = -c ] || [ "$before" = --config ]; then
-      ! grep -qsiaE '^[[:space:]]*(max-|groups[[:space:]]*=)' "$word" || return 0
-    fi
-    before=$word
-  done
-  return 1
-}
-
 # The heap of a node that has this machine to itself: an eighth of the memory, from 256 MiB to 4 GiB, or what the node
-# needs to hold all that its limits allow, up to half of the memory. "$@" is its command line: java, its arguments,
+# needs for its limits and its stored state, up to half of the memory. "$@" is its command line: java, its arguments,
 # 'server' and what follows.
 heap_for_node() {
   local machine mib required at=1
@@ -140,7 +125,7 @@ heap_for_node() {
   [ $mib -ge 256 ] || mib=256
   [ $mib -le 4096 ] || mib=4096
   while [ "${!at}" != server ]; do at=$((at + 1)); done
-  if sets_limits "${@:at+1}"; then
+  if [ $mib -lt $((machine / 2)) ]; then
     required=$("${@:1:at}" --print-heap "${@:at+1}" 2>/dev/null) || required=
     if [[ $required =~ ^[0-9]{1,9}$ ]]; then
       [ "$required" -le $((machine / 2)) ] || required=$((machine / 2))

@@ -343,8 +343,12 @@ public final class BrokerNode implements AutoCloseable {
 
     /// What is wrong with this node that does not keep it from serving, each with what to do. Any thread.
     public List<String> warnings() {
-        var troubles =
-                Stream.of(clock.trouble(), nodes.trouble(), newShards.trouble()).flatMap(Optional::stream);
+        var troubles = Stream.of(
+                        clock.trouble(),
+                        nodes.trouble(),
+                        newShards.trouble(),
+                        cluster.memory().warning())
+                .flatMap(Optional::stream);
         return Stream.of(
                         troubles.toList(),
                         cluster.retention().warnings(),

@@ -3,6 +3,7 @@ package io.trijet.replication;
 
 import io.trijet.environment.NodeId;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -120,7 +121,7 @@ public interface Replication extends AutoCloseable {
         /// The log has come to `position`, and this leader's checkpoint is the state there. The log may begin
         /// before, and all below `position` is safe. It should be durable when this returns. Until the latest
         /// checkpoint is as young, it comes again at each start, before anything else.
-        void restored(long position, byte[] state);
+        void restored(long position, MemorySegment state);
 
         /// This member belongs to a newer generation now, whose log may go on differently.
         default void recovered() {}

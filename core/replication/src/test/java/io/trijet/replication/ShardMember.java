@@ -400,11 +400,11 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     }
 
     @Override
-    public void restored(long position, byte[] state) {
+    public void restored(long position, MemorySegment state) {
         restorations.add(position);
         isEmpty = false;
-        readState(MemorySegment.ofArray(state));
-        if (keepsSnapshots) keep(state);
+        readState(state);
+        if (keepsSnapshots) keep(state.toArray(ValueLayout.JAVA_BYTE));
         cluster.check(applied == position, id() + " got the state of " + applied + " at " + position);
         cluster.sawSafe(this, applied, hash);
         safe = position;

@@ -22,6 +22,7 @@ public final class DataDirectory {
 
     static final String VERSION = "VERSION";
     static final String LOCK = "LOCK";
+    private static final String SHARD = "group-";
 
     /// Identity that a data directory gets when it is formatted. `directoryId` is random, so a wiped disk counts as
     /// another member. `mode` is the replication mode's name in lower case. `shards` are ordered by number.
@@ -179,7 +180,11 @@ public final class DataDirectory {
 
     /// The directory of one shard's log, indexes and checkpoints.
     public static Disk shard(Disk root, int shardNumber) throws IOException {
-        return root.directory("group-" + shardNumber);
+        return root.directory(SHARD + shardNumber);
+    }
+
+    public static boolean hasShard(Disk root, int shardNumber) {
+        return root.hasDirectory(SHARD + shardNumber);
     }
 
     private static Map<String, String> parse(String text) {

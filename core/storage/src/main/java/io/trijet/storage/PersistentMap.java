@@ -69,16 +69,15 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
         return null;
     }
 
-    /// The key itself or one next to it; null if there is none.
-    public @Nullable K near(K key) {
-        K near = null;
+    /// The least key that is not below this one; null if there is none.
+    public @Nullable K ceilingKey(K key) {
+        K least = null;
         for (var node = root; node != null; ) {
-            near = node.key;
-            int order = key.compareTo(near);
-            if (order == 0) return near;
-            node = order < 0 ? node.left : node.right;
+            boolean isBelow = node.key.compareTo(key) < 0;
+            if (!isBelow) least = node.key;
+            node = isBelow ? node.right : node.left;
         }
-        return near;
+        return least;
     }
 
     @Override

@@ -3,13 +3,15 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// A small checksummed file that is replaced atomically: after a crash it holds the old value or the new one.
+/// A checksummed file that is replaced atomically: after a crash it holds the old value or the new one.
 ///
 /// ```
 ///  0      4     8        12
@@ -34,7 +36,15 @@ public final class StoredValue {
     /// The value; empty if none was stored. Throws `IOException` if the file is damaged.
     public Optional<byte[]> read() throws IOException {
         if (!disk.exists(name)) return Optional.empty();
-        var file = disk.read(name);
+        return Optional.of(valueIn(disk.read(name)).toArray(ValueLayout.JAVA_BYTE));
+    }
+
+    /// The same for a value that may be too large for the heap.
+    public Optional<MemorySegment> readLarge() throws IOException {
+        return disk.exists(name) ? Optional.of(valueIn(Spool.contentOf(disk, name))) : Optional.empty();
+    }
+
+    private MemorySegment valueIn(MemorySegment file) throws IOException {
         long size = file.byteSize();
         if (size < HEADER_BYTES || file.get(INT, MARK) != MAGIC) throw bad("it has no header, size " + size);
         long length = file.get(INT, LENGTH);
@@ -43,17 +53,31 @@ public final class StoredValue {
         int stored = file.get(INT, CRC);
         int computed = checksum(file);
         if (stored != computed) throw bad("its checksum does not match");
-        return Optional.of(file.asSlice(HEADER_BYTES).toArray(ValueLayout.JAVA_BYTE));
+        return file.asSlice(HEADER_BYTES);
     }
 
     /// Replaces the value, durable on return.
     public void write(byte[] value) throws IOException {
-        var file = MemorySegment.ofArray(new byte[HEADER_BYTES + value.length]);
-        file.set(INT, MARK, MAGIC);
-        file.set(INT, LENGTH, value.length);
-        MemorySegment.copy(value, 0, file, ValueLayout.JAVA_BYTE, HEADER_BYTES, value.length);
-        file.set(INT, CRC, checksum(file));
-        disk.replace(name, file);
+        write(List.of(MemorySegment.ofArray(value)));
+    }
+
+    /// The same for a value that consists of these parts, and may be too large for the heap.
+    public void write(List<MemorySegment> parts) throws IOException {
+        var header = MemorySegment.ofArray(new byte[HEADER_BYTES]);
+        header.set(INT, MARK, MAGIC);
+        header.set(
+                INT,
+                LENGTH,
+                Math.toIntExact(
+                        parts.stream().mapToLong(MemorySegment::byteSize).sum()));
+        try (var file = new Spool(disk);
+                var arena = Arena.ofConfined()) {
+            file.append(header);
+            for (var part : parts) file.append(part);
+            header.set(INT, CRC, checksum(file.bytes(arena)));
+            file.write(0, header);
+            disk.replace(name, file.bytes(arena));
+        }
     }
 
     /// Removes the value, durable on return.

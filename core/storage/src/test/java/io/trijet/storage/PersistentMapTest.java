@@ -50,7 +50,7 @@ class PersistentMapTest {
                 }
             }
             assertThat(map.get(key)).isEqualTo(expected.get(key));
-            if (!map.isEmpty()) assertThat(map.near(key)).isIn(key, expected.lowerKey(key), expected.higherKey(key));
+            assertThat(map.ceilingKey(key)).isEqualTo(expected.ceilingKey(key));
             assertThat(map).hasSize(expected.size());
         }
         assertThat(new ArrayList<>(map.entrySet())).isEqualTo(new ArrayList<>(expected.entrySet()));

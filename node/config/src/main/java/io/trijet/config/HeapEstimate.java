@@ -1,34 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.state.StateSize;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Estimates the heap that a node needs if its limits are reached: topics, consumer groups, offsets, locks and
-/// clients. Pure.
+/// Estimates the heap whose memory budget lets a node reach its configured limits. Pure.
 ///
-/// The sizes were measured with names of 30 characters, eight queues per topic, and the compact object headers
-/// that the launcher uses.
+/// The sizes are those of `StateSizes` for names of 30 characters and eight queues per topic.
 public final class HeapEstimate {
-    /// Requests and answers in progress, and the classes themselves.
-    private static final long BASE_BYTES = 48L << 20;
-
-    private static final long TOPIC_BYTES = 130;
-    private static final long GROUP_BYTES = 250;
-    private static final long OFFSET_BYTES = 90;
+    private static final long TOPIC_BYTES = 144;
+    private static final long GROUP_BYTES = 168;
+    private static final long OFFSET_BYTES = 80;
+    private static final long LOCK_BYTES = 216;
 
     private HeapEstimate() {}
 
-    static long bytes(NodeConfig config) {
+    /// Few groups consume in order, so locks count only as far as an operator has raised their limit.
+    private static long stateBytes(NodeConfig config) {
         var limits = config.limits();
-        long ofQueues = OFFSET_BYTES * (limits.get(Limit.MAX_CONSUMER_OFFSETS) + limits.get(Limit.MAX_QUEUE_LOCKS));
-        return BASE_BYTES
-                + TOPIC_BYTES * limits.get(Limit.MAX_TOPICS)
+        long locks = Math.max(0, limits.get(Limit.MAX_QUEUE_LOCKS) - Limit.MAX_QUEUE_LOCKS.standard());
+        return TOPIC_BYTES * limits.get(Limit.MAX_TOPICS)
                 + GROUP_BYTES * limits.get(Limit.MAX_SUBSCRIPTION_GROUPS)
-                + ofQueues * keptCount(config)
-                + limits.get(Limit.MAX_REGISTERED_BYTES);
+                + (OFFSET_BYTES * limits.get(Limit.MAX_CONSUMER_OFFSETS) + LOCK_BYTES * locks) * keptCount(config);
+    }
+
+    private static long clientHeapMebibytes(NodeConfig config) {
+        var budget = MemoryBudget.standard();
+        long perMebibyte = budget.limitBytes(MemoryShare.CLIENTS) / mebibytes(budget.heapBytes());
+        return Math.ceilDiv(config.limits().get(Limit.MAX_REGISTERED_BYTES), perMebibyte);
     }
 
     /// A node has the offsets and locks of those broker names only whose messages it keeps.
@@ -38,16 +42,17 @@ public final class HeapEstimate {
                 .count();
     }
 
+    /// The value of `-Xmx`.
     public static long mebibytes(NodeConfig config) {
-        return mebibytes(bytes(config));
+        return Math.max(StateSize.heapMebibytes(stateBytes(config)), clientHeapMebibytes(config));
     }
 
     /// Says what to set if the heap is too small; empty if it is large enough.
     public static Optional<String> shortage(NodeConfig config, long heapBytes) {
-        long needed = bytes(config);
-        if (needed <= heapBytes) return Optional.empty();
-        return Optional.of("a node needs " + mebibytes(needed) + " MiB of heap for its configured limits and has "
-                + mebibytes(heapBytes) + ": set TRIJET_NODE_HEAP=" + mebibytes(needed)
+        long needed = mebibytes(config);
+        if (needed <= StateSize.optionMebibytes(heapBytes)) return Optional.empty();
+        return Optional.of("a node needs " + needed + " MiB of heap for its configured limits and has "
+                + mebibytes(heapBytes) + ": set TRIJET_NODE_HEAP=" + needed
                 + "m, or lower max-consumer-offsets, max-queue-locks, max-topics or max-subscription-groups");
     }
 

@@ -26,12 +26,11 @@ class HeapEstimateTest {
     @Test
     void a_node_that_cannot_hold_what_its_limits_allow_says_what_to_set() throws Exception {
         var config = node("max-consumer-offsets", "2000000");
-        long needed = HeapEstimate.bytes(config);
+        long needed = HeapEstimate.mebibytes(config);
 
         assertThat(HeapEstimate.shortage(config, LAUNCHER_BYTES))
-                .hasValueSatisfying(why -> assertThat(why)
-                        .contains("has 256: set TRIJET_NODE_HEAP=" + Math.ceilDiv(needed, 1 << 20) + "m"));
-        assertThat(HeapEstimate.shortage(config, needed)).isEmpty();
-        assertThat(HeapEstimate.shortage(config, needed - 1)).isPresent();
+                .hasValueSatisfying(why -> assertThat(why).contains("has 256: set TRIJET_NODE_HEAP=" + needed + "m"));
+        assertThat(HeapEstimate.shortage(config, (needed << 20) / 30 * 29)).isEmpty();
+        assertThat(HeapEstimate.shortage(config, (needed << 20) / 30 * 28)).isPresent();
     }
 }

@@ -46,7 +46,7 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
                 && !String.valueOf(root.getMessage()).contains(TOO_MANY_FILES);
     }
 
-    /// What the data directory has of it. It is for people only: nothing depends on whether it can be read.
+    /// What the data directory has of it. It is advice only: a node starts whether or not it can be read.
     static Optional<LastFailure> in(Path data) {
         try {
             return parse(new String(Files.readAllBytes(data.resolve(FailureFile.NAME)), StandardCharsets.UTF_8));

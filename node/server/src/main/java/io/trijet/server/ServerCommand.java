@@ -77,7 +77,7 @@ final class ServerCommand implements Callable<Integer> {
     @Option(
             names = "--print-heap",
             hidden = true,
-            description = "Prints the heap in MiB that a node needs for its configured limits, and exits.")
+            description = "Prints the heap in MiB that a node needs for its limits and its stored state, and exits.")
     private boolean printHeap;
 
     @Option(
@@ -110,7 +110,9 @@ final class ServerCommand implements Callable<Integer> {
             return Exit.DONE;
         }
         if (printHeap) {
-            System.out.println(HeapEstimate.mebibytes(grown(ServerConfig.of(values, "any"))));
+            var config = ServerConfig.of(values, "any");
+            System.out.println(
+                    Math.max(HeapEstimate.mebibytes(grown(config)), StoredState.heapMebibytes(config.data())));
             return Exit.DONE;
         }
         LogEncoders.use(values);
@@ -142,6 +144,7 @@ final class ServerCommand implements Callable<Integer> {
     private Integer run(Configuration values) throws ConfigException, IOException, InterruptedException {
         var data = DataDirectoryCheck.of(values);
         var config = ServerConfig.of(values, data.identity().clusterId());
+        StoredState.requireLoadable(config.data(), Runtime.getRuntime().maxMemory());
         HeapEstimate.shortage(grown(config), Runtime.getRuntime().maxMemory()).ifPresent(why -> LOG.warn("{}", why));
         if (stopWithParent) leaveWithParent();
         var audit = values.get(AccessKeys.AUDIT_FILE);

@@ -47,7 +47,7 @@ public final class DeletedStateCleaner implements Feature {
     /// What another broker name alone was asked for changes nothing here.
     private void delete(StateChange change, Exchange exchange) {
         if (BrokerScope.of(exchange, context.config().shards()).contains(context.name()))
-            changes.make(change, exchange, Response.ok());
+            changes.free(List.of(change), exchange, Response.ok());
         else exchange.answer(Response.ok());
     }
 }

@@ -152,7 +152,10 @@ public final class GroupAdministration implements Feature {
 
     /// The retry topics come first, and take less than the groups.
     private void put(StateChange.GroupsPut change, Exchange exchange) {
-        if (machine.fault(change).isEmpty()) groups.putRetryTopics(change.groups());
+        if (machine.fault(change).isEmpty()) {
+            if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, groups.memoryFault(change.groups()))) return;
+            groups.putRetryTopics(change.groups());
+        }
         changes.make(change, exchange, Response.ok());
     }
 
@@ -194,6 +197,6 @@ public final class GroupAdministration implements Feature {
 
     private void delete(CatalogRequest.DeleteGroup request, Exchange exchange) {
         var scope = BrokerScope.of(exchange, brokers.get());
-        changes.make(deletions.ofGroup(request.group(), request.cleanOffsets(), scope), exchange, Response.ok());
+        changes.free(deletions.ofGroup(request.group(), request.cleanOffsets(), scope), exchange, Response.ok());
     }
 }

@@ -63,7 +63,8 @@ public final class GroupStarts {
     /// its first offset. A start that is not recorded can only make the group receive more.
     public void record(String group, String topic) {
         boolean hasRoom =
-                machine.state().startCount() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS);
+                machine.state().startCount() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS)
+                        && machine.admission().freeBytes() > 0;
         if (!isEnabled()
                 || !hasRoom
                 || queueCountAtStart(group, topic, context.number()).isPresent()) return;

@@ -258,13 +258,13 @@ public final class OffsetHandler implements Feature {
         } else {
             read(exchange, new QueueKey(request.topic(), request.queueId().orElse(0)), () -> {
                 var targets = targets(request, topic);
-                var fault = parts.machine.fault(
+                var fault = parts.machine.resetFault(
                         request.group(),
                         targets.stream().map(GroupOffset::queue).toList());
                 if (exchange.rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
                 LOG.info("node={} offsets reset: {}", node, targets);
-                parts.changes.make(
-                        new StateChange.OffsetsReset(targets),
+                parts.changes.free(
+                        List.of(new StateChange.OffsetsReset(targets)),
                         exchange,
                         Response.ok(table(targets).encode()));
             });

@@ -24,6 +24,7 @@ import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.state.StateSizes;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueKey;
@@ -141,22 +142,27 @@ public final class QueueLocks implements Feature {
             }
         }
         renew(asked.group(), held);
-        var taken = whatFits(asked.group(), wanted);
+        var taken = whatFits(asked, wanted);
         if (!taken.isEmpty()) take(asked, held, taken, exchange);
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));
-        else
-            exchange.reject(
-                    ResponseCode.SYSTEM_BUSY,
-                    "the maximum of " + maxLocks() + " locked queues is reached: max-queue-locks");
+        else exchange.reject(ResponseCode.SYSTEM_BUSY, reject());
+    }
+
+    private String reject() {
+        if (machine.state().lockCount() < maxLocks()) return machine.admission().reject();
+        return "the maximum of " + maxLocks() + " locked queues is reached: max-queue-locks";
     }
 
     /// Only a queue that nobody owned needs room.
-    private List<MessageQueue> whatFits(String group, List<MessageQueue> wanted) {
+    private List<MessageQueue> whatFits(QueueLockRequest asked, List<MessageQueue> wanted) {
         int room = maxLocks() - machine.state().lockCount();
+        long freeBytes = machine.admission().freeBytes();
         var fitting = new ArrayList<MessageQueue>();
         for (var queue : wanted) {
-            boolean isOwned = owner(new LockKey(group, key(queue))) != null;
-            if (!isOwned && room-- <= 0) continue;
+            if (owner(new LockKey(asked.group(), key(queue))) == null) {
+                freeBytes -= StateSizes.lock(queue.topic(), asked.clientId());
+                if (room-- <= 0 || freeBytes < 0) continue;
+            }
             fitting.add(queue);
         }
         return fitting;

@@ -16,6 +16,7 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +99,7 @@ public final class SubscriptionGroups {
     /// only `orderly` counts.
     void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
         var missing = missing(wanted);
-        if (missing.isEmpty()) {
+        if (missing.isEmpty() || memoryFault(missing).isPresent()) {
             whenDone.run();
             return;
         }
@@ -135,11 +136,24 @@ public final class SubscriptionGroups {
     /// Gives each group its retry topic, if this node leads and the topic is not there. To be done before the
     /// group is put: a group that exists has its retry topic, also if the node dies between the two records.
     void putRetryTopics(List<GroupConfig> configs) {
+        var missing = missingRetryTopics(configs);
+        if (!missing.isEmpty()) machine.propose(new StateChange.TopicsPut(missing), AppendListener.NOBODY);
+    }
+
+    /// Why the replicas cannot hold these groups and their retry topics; empty if they can.
+    Optional<String> memoryFault(List<GroupConfig> configs) {
+        var admission = machine.admission();
+        var changes = List.<StateChange>of(
+                new StateChange.TopicsPut(missingRetryTopics(configs)), new StateChange.GroupsPut(configs));
+        return admission.admits(changes) ? Optional.empty() : Optional.of(admission.reject());
+    }
+
+    private List<TopicConfig> missingRetryTopics(List<GroupConfig> configs) {
         var missing = new ArrayList<TopicConfig>();
         for (var group : configs) {
             if (!hasRetryTopic(group.name())) missing.add(catalog.get().everywhere(config.shards(), retryTopic(group)));
         }
-        if (!missing.isEmpty()) machine.propose(new StateChange.TopicsPut(missing), AppendListener.NOBODY);
+        return missing;
     }
 
     /// Whether the groups' retry topics that are missing may be made.

@@ -14,6 +14,7 @@ import io.trijet.broker.foreign.ForeignRegistration;
 import io.trijet.broker.member.ClusterMembers;
 import io.trijet.broker.member.DiskBalance;
 import io.trijet.broker.member.DiskExchange;
+import io.trijet.broker.member.MemoryExchange;
 import io.trijet.broker.member.NewShards;
 import io.trijet.broker.member.NodeRemovals;
 import io.trijet.broker.member.RecoveredNodeList;
@@ -75,6 +76,7 @@ final class ClusterFeatures {
                 new AclAdministration(level, state.catalog(), state.changes()),
                 new SettingsAdministration(config, machine, state.changes(), level),
                 new RetentionExchange(context, log(services), node.detector(), cluster.retention()),
+                new MemoryExchange(context, log(services), routes.leads(), cluster.memory()),
                 new FirstUser(access, level, machine, services.writing().appender(), cluster.catalog()),
                 new SuperUserRecovery(
                         context,

@@ -6,17 +6,19 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SharedCatalog;
+import io.trijet.shard.state.StateMemory;
 
 /// Cluster-wide state from the first shard's log, shared by all shards of this node: topics, groups and users,
 /// permissions, the features that every member supports, and the node list. `disks` are not in the log. `retention`
-/// decides what may be deleted.
+/// decides what may be deleted, and `memory` how much state may be added.
 public record ClusterState(
         SharedCatalog catalog,
         AccessControl access,
         FeatureLevel level,
         KnownNodes nodes,
         DiskReports disks,
-        ClusterRetention retention) {
+        ClusterRetention retention,
+        StateMemory memory) {
     /// Whether this node has the cluster's settings of now. A node that begins, or was cut off, may have missed one,
     /// such as that messages are kept for longer.
     boolean knowsSettings() {

@@ -61,9 +61,7 @@ final class DerivedState {
         parts.orStop(() -> {
             var found = parts.checkpoints().latest();
             long position = found.isPresent() ? found.get().position() : log.startPosition();
-            resume(
-                    position,
-                    found.isPresent() ? StateSnapshot.restore(found.get().state()) : nothing());
+            resume(position, found.isPresent() ? machine.load(found.get().state()) : nothing());
         });
     }
 
@@ -81,13 +79,13 @@ final class DerivedState {
 
     /// Takes the state of another member's checkpoint. The log may begin before: what it holds up to `position`
     /// is indexed again, and is in the state already.
-    void restore(long position, byte[] state) {
+    void restore(long position, MemorySegment state) {
         long start = Math.min(position, log.startPosition());
-        var snapshot = StateSnapshot.restore(MemorySegment.ofArray(state));
+        var snapshot = machine.load(state);
         parts.services().storage().housekeeping().forgetCopies();
         parts.orStop(() -> {
             parts.indexes().restart(start, snapshot);
-            parts.checkpoints().replaceAll(position, MemorySegment.ofArray(state));
+            parts.checkpoints().replaceAll(position, state);
         });
         resume(position, snapshot);
     }

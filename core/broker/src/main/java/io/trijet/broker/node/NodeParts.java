@@ -29,6 +29,7 @@ import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.route.ShardSelector;
 import io.trijet.shard.state.SharedCatalog;
+import io.trijet.shard.state.StateMemory;
 import io.trijet.storage.ScrubPace;
 import java.io.IOException;
 
@@ -97,7 +98,8 @@ public record NodeParts(
                         level,
                         new KnownNodes(config, environment),
                         new DiskReports(config, environment.clock()),
-                        new ClusterRetention(config, environment.clock(), catalog)),
+                        new ClusterRetention(config, environment.clock(), catalog),
+                        new StateMemory(config, environment.memory())),
                 new SummedGauges(environment.meter()),
                 new NodeEvents(environment.clock()),
                 new Backlogs(),

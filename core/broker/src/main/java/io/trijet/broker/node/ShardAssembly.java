@@ -112,7 +112,7 @@ final class ShardAssembly {
         if (node.clock().remembersNothing())
             checkpoints
                     .latest()
-                    .map(latest -> StateSnapshot.restore(latest.state()).newestTimestamp())
+                    .map(latest -> StateSnapshot.newestTimestampOf(latest.state()))
                     .ifPresent(node.clock()::lastStored);
         var exchange = new KeptExchange(files, log, kept, keeper, ShardAssembly::stop);
         var replication = opener.open(
@@ -237,11 +237,13 @@ final class ShardAssembly {
                 writing,
                 state(writing, leadership),
                 new TrafficCounters(context.clock()));
+        indexes.transactions().accountIn(services.state().machine().admission());
         return parts(services, stored, nextOffsets);
     }
 
     private ShardState state(ShardWriting writing, ShardLeadership leadership) {
-        var machine = new StateMachine(context, writing.appender());
+        var machine =
+                new StateMachine(context, writing.appender(), node.cluster().memory());
         Supplier<Catalog> whole = context.isFirst()
                 ? () -> machine.state().catalog()
                 : node.cluster().catalog()::shown;

@@ -16,6 +16,7 @@ import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMachine;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -247,7 +248,7 @@ final class ShardReplica implements Replication.Listener {
     }
 
     @Override
-    public void restored(long position, byte[] state) {
+    public void restored(long position, MemorySegment state) {
         logger.warn("restored={} broker={} node={}", position, context.name(), self);
         awaitsState = false;
         if (context.isFirst()) catalog.cut(0);

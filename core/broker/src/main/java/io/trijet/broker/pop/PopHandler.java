@@ -27,7 +27,6 @@ import io.trijet.shard.state.StateProposals;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Handles pops: gives each consumer messages that no other member of its group holds, or lets it wait for some. A
@@ -180,11 +179,9 @@ public final class PopHandler implements Feature {
             return true;
         }
         long begunNanos = context.clock().nanos();
-        var aboveLimit = pop.onlyReports()
-                ? Optional.<String>empty()
-                : aboveLimit(pop.request().group());
-        var outcome =
-                source.step(search, aboveLimit.isEmpty(), parts.timers().clock().wallMillis());
+        var group = pop.request().group();
+        boolean mayTakeNew = pop.onlyReports() || mayTakeNew(group);
+        var outcome = source.step(search, mayTakeNew, parts.timers().clock().wallMillis());
         switch (outcome) {
             case Outcome.Found(var batch) -> give(pop, batch, begunNanos);
             case Outcome.Available() -> whenStarted(pop, () -> answer(pop, true, false));
@@ -192,12 +189,12 @@ public final class PopHandler implements Feature {
             case Outcome.NotLeading() -> rejectAsFollower(pop.exchange());
             case Outcome.Unfinished() -> pause(search);
             case Outcome.Exhausted() -> {
-                if (aboveLimit.isPresent()) pop.exchange().reject(ResponseCode.SYSTEM_BUSY, aboveLimit.get());
-                else await(pop, isStale);
+                if (mayTakeNew) await(pop, isStale);
+                else pop.exchange().reject(ResponseCode.SYSTEM_BUSY, rejectNew(group));
             }
         }
         return !(outcome instanceof Outcome.Unfinished || outcome instanceof Outcome.Exhausted)
-                || (aboveLimit.isPresent() && pop.exchange().isAnswered());
+                || (!mayTakeNew && pop.exchange().isAnswered());
     }
 
     private void give(PendingPop pop, PopBatch batch, long begunNanos) {
@@ -263,16 +260,28 @@ public final class PopHandler implements Feature {
         return access.revoked(pop.access(), pop.exchange().request()).orElse(null);
     }
 
-    /// Why the group gets no new message. It still gets those again whose time is over: their consumers may be dead.
-    private Optional<String> aboveLimit(String group) {
-        int max = context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP);
-        if (machine.state().invisibleCount() < max) return Optional.empty();
-        long given = 0;
-        for (var each : machine.state().deliveriesOf(group).values()) given += each.messageCount();
-        return given < max
-                ? Optional.empty()
-                : Optional.of("group " + group + " has " + given
-                        + " unacknowledged messages: max-invisible-per-group = " + max);
+    /// A group that gets no new message still gets those again whose time is over: their consumers may be dead.
+    private boolean mayTakeNew(String group) {
+        boolean isBelowMax =
+                machine.state().invisibleCount() < maxInvisible() || invisibleCount(group) < maxInvisible();
+        return isBelowMax && machine.admission().admitsPop(group);
+    }
+
+    private String rejectNew(String group) {
+        long count = invisibleCount(group);
+        boolean isMemory = count < maxInvisible() && !machine.admission().admitsPop(group);
+        return "group " + group + " has " + count + " unacknowledged messages: "
+                + (isMemory ? machine.admission().reject() : "max-invisible-per-group = " + maxInvisible());
+    }
+
+    private int maxInvisible() {
+        return context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP);
+    }
+
+    private long invisibleCount(String group) {
+        long count = 0;
+        for (var each : machine.state().deliveriesOf(group).values()) count += each.messageCount();
+        return count;
     }
 
     private static AppendListener whenStored(Exchange exchange, Runnable then) {

@@ -27,6 +27,7 @@ import io.trijet.shard.route.ClientAddresses;
 import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.state.StateMemory;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.ClusterTopics;
 import io.trijet.shard.topic.FifoQueues;
@@ -184,7 +185,9 @@ public final class NameServer implements Feature {
         var now = machine.state();
         boolean isNew = !now.keyValues(request.namespace()).containsKey(request.key());
         int max = context.config().limits().count(Limit.MAX_KEY_VALUES);
-        if (isNew && now.keyValueCount() - now.keyValues(FifoQueues.NAMESPACE).size() >= max) {
+        int own = now.keyValues(FifoQueues.NAMESPACE).size()
+                + now.keyValues(StateMemory.NAMESPACE).size();
+        if (isNew && now.keyValueCount() - own >= max) {
             exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
                     "the maximum of " + max + " key-value entries is reached: max-key-values");

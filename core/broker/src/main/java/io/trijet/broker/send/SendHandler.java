@@ -194,7 +194,7 @@ public final class SendHandler implements Feature {
     private void accept(Arrival arrival, Decision.Accept accept) {
         var transactions = parts.transactions;
         if (SendRules.isHalf(arrival.send) && !transactions.hasRoom()) {
-            reject(arrival, ResponseCode.SYSTEM_BUSY, transactions.rejection(), RejectedSends.Reason.TRANSACTIONAL);
+            reject(arrival, ResponseCode.SYSTEM_BUSY, transactions.reject(), RejectedSends.Reason.TRANSACTIONAL);
             return;
         }
         int queueId = accept.queueId() < 0 ? nextTurn(accept.topic()) : accept.queueId();
@@ -231,7 +231,11 @@ public final class SendHandler implements Feature {
             return;
         }
         if (accept.isNew()) {
-            maker.makeHere(accept.topic());
+            var fault = maker.makeHere(accept.topic());
+            if (fault.isPresent()) {
+                reject(arrival, ResponseCode.SYSTEM_BUSY, fault.get(), RejectedSends.Reason.OTHER);
+                return;
+            }
             meter.add(BrokerMetric.TOPICS_CREATED_BY_SENDS, 1);
         }
         var queue = new QueueKey(drafts.getFirst().topic(), drafts.getFirst().queueId());

@@ -184,7 +184,7 @@ public final class TopicAdministration implements Feature {
             exchange.reject(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
             return;
         }
-        changes.make(fifo().guarded(deletions.ofTopic(request.topic(), scope)), exchange, Response.ok());
+        changes.free(fifo().guarded(deletions.ofTopic(request.topic(), scope)), exchange, Response.ok());
     }
 
     private void describe(CatalogRequest.DescribeTopic request, Exchange exchange) {

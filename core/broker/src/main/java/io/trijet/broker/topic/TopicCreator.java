@@ -79,9 +79,13 @@ public final class TopicCreator {
         return parts.catalog.get().topicOnEach(context.config().shards(), topic);
     }
 
-    /// Where topics are made in the shard's own log: makes this one.
-    public void makeHere(TopicConfig topic) {
-        parts.machine.propose(change(topic), AppendListener.NOBODY);
+    /// Where topics are made in the shard's own log: makes this one, or returns why the replicas cannot hold it.
+    public Optional<String> makeHere(TopicConfig topic) {
+        var change = change(topic);
+        var admission = parts.machine.admission();
+        if (!admission.admits(List.of(change))) return Optional.of(admission.reject());
+        parts.machine.propose(change, AppendListener.NOBODY);
+        return Optional.empty();
     }
 
     /// The change that makes it on each broker name that lacks it, with the attributes that it has elsewhere.

@@ -29,7 +29,9 @@ public record GroupConfig(
             JsonObject.builder().put("type", "CUSTOMIZED").build();
 
     public GroupConfig {
-        attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
+        attributes = attributes.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
     }
 
     /// A group with the official defaults.

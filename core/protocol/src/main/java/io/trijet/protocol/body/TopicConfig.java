@@ -22,7 +22,9 @@ public record TopicConfig(
     public static final String MESSAGE_TYPE = "message.type";
 
     public TopicConfig {
-        attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
+        attributes = attributes.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
     }
 
     /// Readable and writable, without flags and attributes.

@@ -18,6 +18,7 @@ import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
 import io.trijet.replication.wire.MemberMessage.Unsound;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogPoint;
+import io.trijet.storage.Spool;
 import io.trijet.storage.TermStart;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
@@ -59,7 +60,8 @@ public final class AppendReceiver {
         this.mode = mode;
         this.parts = parts;
         this.context = context;
-        this.snapshot = new SnapshotReceiver(parts.config().limits().checkpointBytes());
+        this.snapshot = new SnapshotReceiver(
+                parts.config().limits().checkpointBytes(), parts.store().newSpool());
     }
 
     public NodeId from() {
@@ -306,7 +308,7 @@ public final class AppendReceiver {
             answer(Outcome.DONE);
             return;
         }
-        if (mustWaitForRoom(piece.total())) return;
+        if (mustWaitForRoom(piece.total() + Spool.diskBytes(piece.total()))) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();
             isAligned = false;

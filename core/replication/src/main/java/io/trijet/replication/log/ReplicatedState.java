@@ -8,7 +8,6 @@ import io.trijet.storage.LogPoint;
 import io.trijet.storage.kept.KeptExchange;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 
 /// The broker state that belongs to the replicated log: present, in transit as a leader's snapshot, or missing.
 ///
@@ -155,7 +154,7 @@ public final class ReplicatedState {
             long safeEnd = snapshot.stateAt().position();
             owner.placeSafeEnd(safeEnd);
             if (safeEnd == 0) owner.listener().truncated(0);
-            else owner.listener().restored(safeEnd, snapshot.state().toArray(ValueLayout.JAVA_BYTE));
+            else owner.listener().restored(safeEnd, snapshot.state());
             isHere = true;
             isEmptied = false;
             owner.raiseSafe(known);

@@ -4,20 +4,20 @@ package io.trijet.replication.snapshot;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.storage.LogPoint;
-import java.lang.foreign.MemorySegment;
+import io.trijet.storage.Spool;
+import java.io.IOException;
+import java.lang.foreign.Arena;
 
 /// Assembles a snapshot from its pieces, in order. Owned by the shard's lane.
 ///
-/// Memory is allocated only for the announced size, and only up to a limit.
+/// A large one is collected on disk, and only up to a limit.
 public final class SnapshotReceiver {
-    private static final MemorySegment NONE = MemorySegment.ofArray(new byte[0]);
 
     private final int maxBytes;
+    private final Spool state;
     private LogPoint at = new LogPoint(0, 0, 0);
     private LogPoint stateAt = at;
-    private MemorySegment state = NONE;
-    private boolean isTooLarge;
-    private int taken;
+    private int total;
 
     /// Result of adding a piece.
     public sealed interface Taken {
@@ -29,32 +29,30 @@ public final class SnapshotReceiver {
         record Rejected(String why) implements Taken {}
     }
 
-    public SnapshotReceiver(int maxBytes) {
+    public SnapshotReceiver(int maxBytes, Spool state) {
+        this.state = state;
         this.maxBytes = maxBytes;
     }
 
     /// Starts another snapshot, as announced by this piece.
-    public void begin(InstallSnapshot piece) {
+    public void begin(InstallSnapshot piece) throws IOException {
         at = piece.at();
         stateAt = piece.stateAt();
-        taken = 0;
-        isTooLarge = piece.total() > maxBytes;
-        state = isTooLarge ? NONE : MemorySegment.ofArray(new byte[piece.total()]);
+        total = piece.total();
+        state.close();
     }
 
-    public Taken take(InstallSnapshot piece) {
-        if (isTooLarge)
+    public Taken take(InstallSnapshot piece) throws IOException {
+        if (total > maxBytes)
             return new Taken.Rejected("the checkpoint has " + piece.total() + " bytes, but at most " + maxBytes
                     + " are accepted: raise checkpoint-bytes");
-        boolean isSame = piece.at().equals(at) && piece.stateAt().equals(stateAt) && piece.total() == state.byteSize();
+        boolean isSame = piece.at().equals(at) && piece.stateAt().equals(stateAt) && piece.total() == total;
         if (!isSame) return new Taken.Rejected("a different checkpoint arrived on the same link");
-        if (piece.offset() == taken) {
-            state.asSlice(taken).copyFrom(piece.bytes());
-            taken += (int) piece.bytes().byteSize();
-        }
-        if (taken < state.byteSize()) return new Taken.More(taken);
-        var whole = new Taken.Whole(new HardStateStore.Snapshot(at, stateAt, state));
-        state = NONE;
+        if (piece.offset() == state.size()) state.append(piece.bytes());
+        if (state.size() < total) return new Taken.More((int) state.size());
+        var whole = new Taken.Whole(new HardStateStore.Snapshot(at, stateAt, state.bytes(Arena.ofAuto())));
+        state.close();
+        total = 0;
         return whole;
     }
 }

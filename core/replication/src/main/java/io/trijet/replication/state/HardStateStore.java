@@ -9,11 +9,13 @@ import io.trijet.replication.wire.MalformedMemberMessageException;
 import io.trijet.replication.wire.Voters;
 import io.trijet.storage.DuplicatedValue;
 import io.trijet.storage.LogPoint;
+import io.trijet.storage.Spool;
 import io.trijet.storage.StoredValue;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -161,9 +163,9 @@ public final class HardStateStore {
     }
 
     public Optional<Snapshot> snapshot() throws IOException {
-        var stored = snapshotFile.read();
+        var stored = snapshotFile.readLarge();
         if (stored.isEmpty()) return Optional.empty();
-        var bytes = MemorySegment.ofArray(stored.get());
+        var bytes = stored.get();
         try {
             var from = new BigEndianReader(bytes);
             var snapshot = new Snapshot(from.getPoint(), from.getPoint(), bytes.asSlice(SNAPSHOT_HEADER_BYTES));
@@ -179,17 +181,17 @@ public final class HardStateStore {
         return snapshotStateAt;
     }
 
+    /// For a snapshot that is being received.
+    public Spool newSpool() {
+        return new Spool(disk);
+    }
+
     public void saveSnapshot(Snapshot snapshot) throws IOException {
         var head = new BigEndianWriter(SNAPSHOT_HEADER_BYTES)
                 .putPoint(snapshot.at())
                 .putPoint(snapshot.stateAt())
                 .written();
-        var bytes = new byte
-                [Math.toIntExact(SNAPSHOT_HEADER_BYTES + snapshot.state().byteSize())];
-        var all = MemorySegment.ofArray(bytes);
-        all.copyFrom(head);
-        all.asSlice(SNAPSHOT_HEADER_BYTES).copyFrom(snapshot.state());
-        snapshotFile.write(bytes);
+        snapshotFile.write(List.of(head, snapshot.state()));
         snapshotStateAt = Optional.of(snapshot.stateAt());
     }
 

@@ -7,26 +7,32 @@ import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.state.SnapshotWriter;
 import io.trijet.shard.state.StateMachine;
+import io.trijet.storage.Spool;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.index.ConsumeQueues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.MemorySegment;
+import java.lang.foreign.Arena;
 import org.jspecify.annotations.Nullable;
 
 /// Takes checkpoints of the broker state at intervals of time or log size.
 ///
 /// Owned by the shard's lane. A checkpoint holds the state and the queues as of the safe end. Both are immutable, so it
-/// is written in small steps, whatever its size, while the shard continues.
+/// is written in small steps, whatever its size, while the shard continues. A large one is never on the heap.
 public final class Checkpointer {
     /// Written before the lane looks at what else there is: well under a millisecond.
     private static final int STEP_ELEMENTS = 500;
+
+    /// What is encoded before it moves to the spool.
+    private static final int PIECE_BYTES = 256 << 10;
+
+    private static final int FIRST_BYTES = 1024;
 
     private final ShardContext context;
     private final Sources sources;
     private long lastPosition;
     private long lastNanos;
-    private int lastBytes = 256;
+
     /// The one that is being written; null between two.
     private @Nullable SnapshotWriter writing;
 
@@ -81,30 +87,40 @@ public final class Checkpointer {
                 sources.appender.newestTimestamp(),
                 sources.housekeeping.wantedStart(),
                 sources.queues.allRanges(),
-                lastBytes + lastBytes / 8);
+                FIRST_BYTES);
         writing = writer;
-        goOn(writer, position);
+        goOn(writer, sources.checkpoints.newSpool(), position);
     }
 
-    private void goOn(SnapshotWriter writer, long position) {
-        if (writing != writer) return;
-        if (writer.writeSome(STEP_ELEMENTS)) {
-            writing = null;
-            save(position, writer.bytes());
-        } else {
-            context.lane().yieldThen(() -> goOn(writer, position));
-        }
-    }
-
-    private void save(long position, MemorySegment state) {
+    private void goOn(SnapshotWriter writer, Spool spool, long position) {
         try {
-            boolean begun = sources.checkpoints.save(
-                    position, state, () -> context.meter().add(BrokerMetric.CHECKPOINTS, 1));
-            if (!begun) return;
+            if (writing == writer && !step(writer, spool, position)) writing = null;
+            if (writing == writer) context.lane().yieldThen(() -> goOn(writer, spool, position));
+            else spool.close();
         } catch (IOException e) {
             throw new UncheckedIOException("checkpoint at " + position, e);
         }
-        lastBytes = (int) state.byteSize();
+    }
+
+    /// False once the checkpoint is saved or put off.
+    private boolean step(SnapshotWriter writer, Spool spool, long position) throws IOException {
+        boolean isWhole = false;
+        for (int i = 0; i < STEP_ELEMENTS && !isWhole && writer.bufferedBytes() < PIECE_BYTES; i++)
+            isWhole = writer.writeSome(1);
+        if (!isWhole && writer.bufferedBytes() < PIECE_BYTES) return true;
+        long onDisk = Spool.diskBytes(spool.size() + writer.bufferedBytes());
+        if (onDisk > 0 && sources.checkpoints.isPutOff(onDisk)) return false;
+        writer.moveTo(spool);
+        if (isWhole) save(position, spool);
+        return !isWhole;
+    }
+
+    private void save(long position, Spool state) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            boolean begun = sources.checkpoints.save(
+                    position, state.bytes(arena), () -> context.meter().add(BrokerMetric.CHECKPOINTS, 1));
+            if (!begun) return;
+        }
         lastPosition = position;
         lastNanos = context.clock().nanos();
     }

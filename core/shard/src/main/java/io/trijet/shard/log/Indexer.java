@@ -210,6 +210,7 @@ public final class Indexer {
             case MESSAGES -> indexMessages(record);
             case STATE -> {
                 apply(record);
+                fed.machine.passedRecord(record.end(), record.payload());
                 for (var topic : StateChangeCodec.deletedTopics(record.payload()))
                     fed.indexes.topicDeleted(topic, record.position());
             }

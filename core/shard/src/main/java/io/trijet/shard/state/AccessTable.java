@@ -4,7 +4,6 @@ package io.trijet.shard.state;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.RoleName;
 import io.trijet.protocol.access.SecretUse;
-import io.trijet.storage.PersistentMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -18,16 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// does not change.
 public final class AccessTable {
     static final AccessTable EMPTY =
-            new AccessTable(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());
+            new AccessTable(StateSizes.USERS.empty(), StateSizes.ACLS.empty(), StateSizes.ROLES.empty());
 
-    private final PersistentMap<String, User> users;
-    private final PersistentMap<String, Acl> acls;
-    private final PersistentMap<String, RolesOfUser> roles;
+    private final SizedMap<String, User> users;
+    private final SizedMap<String, Acl> acls;
+    private final SizedMap<String, RolesOfUser> roles;
 
-    private AccessTable(
-            PersistentMap<String, User> users,
-            PersistentMap<String, Acl> acls,
-            PersistentMap<String, RolesOfUser> roles) {
+    private AccessTable(SizedMap<String, User> users, SizedMap<String, Acl> acls, SizedMap<String, RolesOfUser> roles) {
         this.users = users;
         this.acls = acls;
         this.roles = roles;
@@ -83,6 +79,10 @@ public final class AccessTable {
         var names = new TreeSet<String>();
         for (var acl : acls.values()) if (RoleName.isRole(acl.user())) names.add(RoleName.of(acl.user()));
         return names;
+    }
+
+    long bytes() {
+        return users.bytes() + acls.bytes() + roles.bytes();
     }
 
     AccessTable with(User user) {

@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
-import io.trijet.storage.PersistentMap;
 import io.trijet.storage.kept.ArchivedFile;
 
 /// What a shard has in the archive: the `files` that it reads from there, keyed by end position, and the `released`
 /// objects that it no longer needs, or does not need yet, with their release time. Immutable.
 ///
 /// Only a released object is ever deleted, so this table is the proof that an object may be deleted.
-record ArchiveTable(PersistentMap<Long, ArchivedFile> files, PersistentMap<String, Long> released) {
-    static final ArchiveTable EMPTY = new ArchiveTable(PersistentMap.empty(), PersistentMap.empty());
+record ArchiveTable(SizedMap<Long, ArchivedFile> files, SizedMap<String, Long> released) {
+    static final ArchiveTable EMPTY = new ArchiveTable(StateSizes.FILES.empty(), StateSizes.RELEASED.empty());
+
+    long bytes() {
+        return files.bytes() + released.bytes();
+    }
 
     ArchiveTable after(StateChange.FileArchived change) {
         var file = change.file();
         var left = files;
-        if (!left.isEmpty() && file.to() <= left.lastKey()) return this;
-        while (!left.isEmpty() && left.tailMap(left.lastKey()).values().stream().allMatch(file::covers))
-            left = left.without(left.lastKey());
+        if (!left.isEmpty() && file.to() <= left.map().lastKey()) return this;
+        while (!left.isEmpty()
+                && left.map().tailMap(left.map().lastKey()).values().stream().allMatch(file::covers))
+            left = left.without(left.map().lastKey());
         return new ArchiveTable(left.with(file.to(), file), released.without(file.object()));
     }
 

@@ -3,7 +3,6 @@ package io.trijet.shard.state;
 
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.state.StateChange.GroupOffset;
-import io.trijet.storage.PersistentMap;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.util.Collection;
@@ -39,12 +38,12 @@ public final class BrokerState {
     public BrokerState() {
         this(
                 Catalog.EMPTY,
-                NestedMap.empty(),
-                NestedMap.empty(),
-                NestedMap.empty(),
-                NestedMap.empty(),
+                NestedMap.empty(StateSizes.OFFSETS),
+                NestedMap.empty(StateSizes.OFFSETS),
+                NestedMap.empty(StateSizes.STARTS),
+                NestedMap.empty(StateSizes.LOCKS),
                 Deliveries.NONE,
-                NestedMap.empty(),
+                NestedMap.empty(StateSizes.TEXTS),
                 ClusterSettings.FIRST,
                 ArchiveTable.EMPTY);
     }
@@ -197,12 +196,12 @@ public final class BrokerState {
 
     /// The files of kept messages that the archive has, by where they end: each begins after the one before, too.
     public SortedMap<Long, ArchivedFile> archived() {
-        return archive.files();
+        return archive.files().map();
     }
 
     /// Objects of the archive that may be deleted after the grace period, with the time of their release.
     public SortedMap<String, Long> releasedObjects() {
-        return archive.released();
+        return archive.released().map();
     }
 
     /// Consumer offsets of all groups in all queues.
@@ -213,6 +212,34 @@ public final class BrokerState {
     /// Locked queues of all groups.
     public int lockCount() {
         return locks.size();
+    }
+
+    /// The heap that this state takes, and that it can come to without new work.
+    public long bytes() {
+        return catalogBytes()
+                + offsets.bytes()
+                + resets.bytes()
+                + starts.bytes()
+                + locks.bytes()
+                + deliveries.byGroup().bytes()
+                + archive.bytes();
+    }
+
+    /// The part of `bytes` that every replica holds already.
+    public long heldBytes() {
+        return bytes()
+                - (deliveries.messages() - deliveries.count()) * StateSizes.DELIVERY
+                - (long) locks.size() * StateSizes.LOCK_RENEWAL;
+    }
+
+    /// The part of `bytes` for the catalog and the key values.
+    long catalogBytes() {
+        return catalog.bytes() + keyValues.bytes();
+    }
+
+    /// The part of `bytes` for the group's unacknowledged messages.
+    long deliveryBytes(String group) {
+        return deliveries.byGroup().sized(group).bytes();
     }
 
     NestedMap<QueueKey, Long> offsets() {
@@ -331,31 +358,22 @@ public final class BrokerState {
         var changed = all;
         for (int i = 0; i < list.size(); ) {
             var group = list.get(i).group();
-            var ofGroup = changed.of(group);
+            var ofGroup = changed.sized(group);
             for (; i < list.size() && list.get(i).group().equals(group); i++)
-                ofGroup = ofGroup.with(
-                        shared(list.get(i).queue(), ofGroup), list.get(i).queueOffset());
+                ofGroup = ofGroup.with(list.get(i).queue(), list.get(i).queueOffset());
             changed = changed.with(group, ofGroup);
         }
         return changed;
     }
 
-    /// The queue with the text that another one of its topic has: it takes more than all else that is kept for a
-    /// queue.
-    private static QueueKey shared(QueueKey queue, PersistentMap<QueueKey, ?> others) {
-        var near = others.near(queue);
-        if (near == null || !near.topic().equals(queue.topic())) return queue;
-        return new QueueKey(near.topic(), queue.queueId());
-    }
-
     private BrokerState locked(String group, String client, List<QueueKey> queues) {
-        var owners = locks.of(group);
-        for (var queue : queues) owners = owners.with(shared(queue, owners), client);
+        var owners = locks.sized(group);
+        for (var queue : queues) owners = owners.with(queue, client);
         return withLocks(locks.with(group, owners));
     }
 
     private BrokerState unlocked(String group, List<QueueKey> queues) {
-        var owners = locks.of(group);
+        var owners = locks.sized(group);
         for (var queue : queues) owners = owners.without(queue);
         return withLocks(locks.with(group, owners));
     }

@@ -98,6 +98,10 @@ public record Catalog(
                 && settings.version() == other.settings.version();
     }
 
+    long bytes() {
+        return topicTable.bytes() + groupTable.bytes() + access.bytes() + settings.bytes();
+    }
+
     Catalog withTopics(List<TopicConfig> topics) {
         return with(topicTable.with(topics), groupTable);
     }

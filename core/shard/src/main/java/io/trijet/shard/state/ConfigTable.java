@@ -2,7 +2,6 @@
 package io.trijet.shard.state;
 
 import io.trijet.protocol.body.NamedConfig;
-import io.trijet.storage.PersistentMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -15,10 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// Immutable. `stored` is what the log contains; `apart` is its decoded form for the entries that differ between
 /// shards. The version counts the changes.
 public record ConfigTable<C extends NamedConfig<C>>(
-        PersistentMap<String, C> stored, PersistentMap<String, PerBroker<C>> apart, long version) {
+        SizedMap<String, C> stored, SizedMap<String, PerBroker<C>> apart, long version) {
 
     static <C extends NamedConfig<C>> ConfigTable<C> empty() {
-        return new ConfigTable<>(PersistentMap.<String, C>empty(), PersistentMap.<String, PerBroker<C>>empty(), 0);
+        return new ConfigTable<>(
+                StateSizes.<C>byName(StateSizes::config).empty(),
+                StateSizes.<PerBroker<C>>byName(StateSizes::perBroker).empty(),
+                0);
+    }
+
+    long bytes() {
+        return stored.bytes() + apart.bytes();
     }
 
     ConfigTable<C> with(List<C> configs) {
@@ -81,7 +87,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
     /// By name.
     Collection<C> allAnywhere() {
         if (apart.isEmpty()) return stored.values();
-        return stored.keySet().stream()
+        return stored.map().keySet().stream()
                 .map(this::anywhere)
                 .filter(Objects::nonNull)
                 .toList();
@@ -90,7 +96,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
     /// By name.
     Collection<C> allOn(String broker) {
         if (apart.isEmpty()) return stored.values();
-        return stored.keySet().stream()
+        return stored.map().keySet().stream()
                 .map(name -> on(broker, name))
                 .filter(Objects::nonNull)
                 .toList();

@@ -5,12 +5,15 @@ import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.PersistentMap;
 import io.trijet.storage.index.QueueKey;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 
-/// Popped messages that are not acknowledged, by consumer group and queue. Immutable.
-record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages) {
-    static final Deliveries NONE = new Deliveries(NestedMap.empty(), 0);
+/// Popped messages that are not acknowledged, by consumer group and queue. Immutable. `count` is the number of
+/// deliveries that they are in.
+record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, int count) {
+    static final Deliveries NONE = new Deliveries(NestedMap.empty(StateSizes.DELIVERIES), 0, 0);
 
     PersistentMap<QueueKey, QueueDeliveries> of(String group) {
         return byGroup.of(group);
@@ -47,27 +50,24 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages) {
     }
 
     Deliveries withoutGroup(String group) {
-        long gone = 0;
-        for (var each : of(group).values()) gone += each.messageCount();
-        return gone == 0 ? this : new Deliveries(byGroup.without(group), messages - gone);
+        return without(of(group).values(), byGroup.without(group));
     }
 
     /// Without the queues from `first` on that are below `end`, of all groups.
     Deliveries withoutRange(QueueKey first, QueueKey end) {
         if (messages == 0) return this;
-        var left = byGroup.withoutRange(first, end);
-        long count = 0;
-        for (var each = left.elements(); each.hasNext(); )
-            count += each.next().value().messageCount();
-        return new Deliveries(left, count);
+        var gone = new ArrayList<QueueDeliveries>();
+        for (var queues : byGroup.byName().values())
+            gone.addAll(queues.map().subMap(first, end).values());
+        return without(gone, byGroup.withoutRange(first, end));
     }
 
-    /// How many deliveries there are. Looks at each queue.
-    int count() {
-        int count = 0;
-        for (var each = byGroup.elements(); each.hasNext(); )
-            count += each.next().value().all().size();
-        return count;
+    private Deliveries without(Collection<QueueDeliveries> gone, NestedMap<QueueKey, QueueDeliveries> left) {
+        return new Deliveries(
+                left,
+                messages
+                        - gone.stream().mapToLong(QueueDeliveries::messageCount).sum(),
+                count - gone.stream().mapToInt(QueueDeliveries::deliveryCount).sum());
     }
 
     /// All of them, by group, queue and offset.
@@ -95,10 +95,11 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages) {
     }
 
     private Deliveries with(String group, QueueKey queue, QueueDeliveries deliveries) {
-        long change = deliveries.messageCount() - of(group, queue).messageCount();
-        if (deliveries.isEmpty() && byGroup.get(group, queue) == null) return this;
+        var before = of(group, queue);
+        if (deliveries.isEmpty() && before.isEmpty()) return this;
         return new Deliveries(
                 deliveries.isEmpty() ? byGroup.without(group, queue) : byGroup.with(group, queue, deliveries),
-                messages + change);
+                messages + deliveries.messageCount() - before.messageCount(),
+                count + deliveries.deliveryCount() - before.deliveryCount());
     }
 }

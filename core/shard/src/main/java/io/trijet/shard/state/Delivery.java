@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// time is stale. `attempt` counts from 1; 0 stands for messages that no consumer has tried. `attemptId` identifies the
 /// request of an ordered consumer, which receives the same messages if it repeats the request with that id; otherwise
 /// it is empty.
-public record Delivery(
-        long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId) {
+public record Delivery(long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId)
+        implements Comparable<Delivery> {
     /// Messages that one delivery can cover.
     public static final int MAX = Long.SIZE;
 
@@ -25,6 +25,13 @@ public record Delivery(
     /// Messages that no consumer has had yet, and that are visible by any clock.
     public static Delivery untried(long firstOffset, long pending) {
         return new Delivery(firstOffset, pending, 0, 0, 0, "");
+    }
+
+    /// By due time, then by offset, so that a delivery is its own key in the index by time.
+    @Override
+    public int compareTo(Delivery other) {
+        int byTime = Long.compare(dueMillis, other.dueMillis);
+        return byTime != 0 ? byTime : Long.compare(firstOffset, other.firstOffset);
     }
 
     public int count() {

@@ -10,22 +10,33 @@ import org.jspecify.annotations.Nullable;
 
 /// An immutable sorted map of maps: values by a name and a key, such as offsets by consumer group and queue.
 ///
-/// A changed map shares everything unchanged. A name without keys is removed. `size` counts the values.
-record NestedMap<K extends Comparable<? super K>, V>(PersistentMap<String, PersistentMap<K, V>> byName, int size) {
+/// A changed map shares everything unchanged. A name without keys is removed. `none` is what such a name has.
+/// `size` counts the values.
+record NestedMap<K extends Comparable<? super K>, V>(
+        SizedMap<String, SizedMap<K, V>> byName, SizedMap<K, V> none, int size) {
     /// One value.
     record Element<K, V>(String name, K key, V value) {}
 
-    static <K extends Comparable<? super K>, V> NestedMap<K, V> empty() {
-        return new NestedMap<>(PersistentMap.empty(), 0);
+    static <K extends Comparable<? super K>, V> NestedMap<K, V> empty(SizedMap.Sizer<K, V> sizer) {
+        return new NestedMap<>(
+                StateSizes.<SizedMap<K, V>>byName(StateSizes::map).empty(), sizer.empty(), 0);
+    }
+
+    long bytes() {
+        return byName.bytes();
     }
 
     Collection<String> names() {
-        return byName.keySet();
+        return byName.map().keySet();
     }
 
     PersistentMap<K, V> of(String name) {
+        return sized(name).map();
+    }
+
+    SizedMap<K, V> sized(String name) {
         var one = byName.get(name);
-        return one == null ? PersistentMap.empty() : one;
+        return one == null ? none : one;
     }
 
     @Nullable
@@ -34,21 +45,21 @@ record NestedMap<K extends Comparable<? super K>, V>(PersistentMap<String, Persi
     }
 
     NestedMap<K, V> with(String name, K key, V value) {
-        return with(name, of(name).with(key, value));
+        return with(name, sized(name).with(key, value));
     }
 
     NestedMap<K, V> without(String name, K key) {
-        return with(name, of(name).without(key));
+        return with(name, sized(name).without(key));
     }
 
     NestedMap<K, V> without(String name) {
-        return with(name, PersistentMap.empty());
+        return with(name, none);
     }
 
     /// Without the keys from `first` on that are below `end`, whatever their name. Looks at each name.
     NestedMap<K, V> withoutRange(K first, K end) {
         var changed = this;
-        for (var each : byName.entrySet()) {
+        for (var each : byName.map().entrySet()) {
             var kept = each.getValue().withoutRange(first, end);
             if (kept.size() < each.getValue().size()) changed = changed.with(each.getKey(), kept);
         }
@@ -58,8 +69,8 @@ record NestedMap<K extends Comparable<? super K>, V>(PersistentMap<String, Persi
     /// All values, by name and key.
     Iterator<Element<K, V>> elements() {
         return new Iterator<>() {
-            private final Iterator<Map.Entry<String, PersistentMap<K, V>>> names =
-                    byName.entrySet().iterator();
+            private final Iterator<Map.Entry<String, SizedMap<K, V>>> names =
+                    byName.map().entrySet().iterator();
             private String name = "";
             private Iterator<Map.Entry<K, V>> values = Collections.emptyIterator();
 
@@ -73,7 +84,7 @@ record NestedMap<K extends Comparable<? super K>, V>(PersistentMap<String, Persi
                 if (!values.hasNext()) {
                     var next = names.next();
                     name = next.getKey();
-                    values = next.getValue().entrySet().iterator();
+                    values = next.getValue().map().entrySet().iterator();
                 }
                 var value = values.next();
                 return new Element<>(name, value.getKey(), value.getValue());
@@ -82,8 +93,8 @@ record NestedMap<K extends Comparable<? super K>, V>(PersistentMap<String, Persi
     }
 
     /// With these as all that the name has.
-    NestedMap<K, V> with(String name, PersistentMap<K, V> values) {
+    NestedMap<K, V> with(String name, SizedMap<K, V> values) {
         int newSize = size - of(name).size() + values.size();
-        return new NestedMap<>(values.isEmpty() ? byName.without(name) : byName.with(name, values), newSize);
+        return new NestedMap<>(values.isEmpty() ? byName.without(name) : byName.with(name, values), none, newSize);
     }
 }

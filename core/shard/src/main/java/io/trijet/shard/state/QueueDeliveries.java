@@ -12,31 +12,34 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Indexed by offset and by the time at which messages become visible again, so that every query costs O(log n).
 public final class QueueDeliveries {
-    static final QueueDeliveries NONE = new QueueDeliveries(PersistentMap.empty(), PersistentMap.empty(), 0, 0);
-
-    private record Due(long millis, long firstOffset) implements Comparable<Due> {
-        private static Due of(Delivery delivery) {
-            return new Due(delivery.dueMillis(), delivery.firstOffset());
-        }
-
-        @Override
-        public int compareTo(Due other) {
-            int byTime = Long.compare(millis, other.millis);
-            return byTime != 0 ? byTime : Long.compare(firstOffset, other.firstOffset);
-        }
-    }
+    static final QueueDeliveries NONE = new QueueDeliveries(PersistentMap.empty(), PersistentMap.empty(), 0, 0, 0);
 
     private final PersistentMap<Long, Delivery> byOffset;
-    private final PersistentMap<Due, Delivery> byDue;
+    private final PersistentMap<Delivery, Delivery> byDue;
     private final long messages;
     private final long retried;
+    private final long bytes;
 
     private QueueDeliveries(
-            PersistentMap<Long, Delivery> byOffset, PersistentMap<Due, Delivery> byDue, long messages, long retried) {
+            PersistentMap<Long, Delivery> byOffset,
+            PersistentMap<Delivery, Delivery> byDue,
+            long messages,
+            long retried,
+            long bytes) {
         this.byOffset = byOffset;
         this.byDue = byDue;
         this.messages = messages;
         this.retried = retried;
+        this.bytes = bytes;
+    }
+
+    /// See `StateSizes.delivery`.
+    long bytes() {
+        return bytes;
+    }
+
+    int deliveryCount() {
+        return byOffset.size();
     }
 
     /// Messages that are invisible.
@@ -65,7 +68,9 @@ public final class QueueDeliveries {
 
     /// When the next of them becomes visible.
     public OptionalLong nextDueMillis() {
-        return byDue.isEmpty() ? OptionalLong.empty() : OptionalLong.of(byDue.firstKey().millis);
+        return byDue.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(byDue.firstKey().dueMillis());
     }
 
     /// The delivery that has the message, or null.
@@ -76,21 +81,25 @@ public final class QueueDeliveries {
 
     /// Those whose time is over, the earliest first, at most `max`.
     public List<Delivery> due(long nowMillis, int max) {
-        return first(byDue.headMap(new Due(nowMillis, Long.MAX_VALUE)), max);
+        return first(byDue.headMap(lastAt(nowMillis)), max);
     }
 
     /// Those that become visible later than `millis`, the earliest first, at most `max`.
     public List<Delivery> dueAfter(long millis, int max) {
-        return first(byDue.tailMap(new Due(millis, Long.MAX_VALUE)), max);
+        return first(byDue.tailMap(lastAt(millis)), max);
     }
 
     /// Those that become visible later than `afterMillis` and not later than `untilMillis`, the earliest first.
     public Collection<Delivery> dueBetween(long afterMillis, long untilMillis) {
-        return byDue.subMap(new Due(afterMillis, Long.MAX_VALUE), new Due(untilMillis, Long.MAX_VALUE))
-                .values();
+        return byDue.subMap(lastAt(afterMillis), lastAt(untilMillis)).values();
     }
 
-    private static List<Delivery> first(PersistentMap<Due, Delivery> map, int max) {
+    /// A key above all deliveries that are due at this time.
+    private static Delivery lastAt(long dueMillis) {
+        return new Delivery(Long.MAX_VALUE, 1, 0, 0, dueMillis, "");
+    }
+
+    private static List<Delivery> first(PersistentMap<Delivery, Delivery> map, int max) {
         return map.values().stream().limit(max).toList();
     }
 
@@ -124,17 +133,19 @@ public final class QueueDeliveries {
     private QueueDeliveries put(Delivery delivery) {
         return new QueueDeliveries(
                 byOffset.with(delivery.firstOffset(), delivery),
-                byDue.with(Due.of(delivery), delivery),
+                byDue.with(delivery, delivery),
                 messages + delivery.count(),
-                retried + retried(delivery));
+                retried + retried(delivery),
+                bytes + StateSizes.delivery(delivery));
     }
 
     private QueueDeliveries remove(Delivery delivery) {
         return new QueueDeliveries(
                 byOffset.without(delivery.firstOffset()),
-                byDue.without(Due.of(delivery)),
+                byDue.without(delivery),
                 messages - delivery.count(),
-                retried - retried(delivery));
+                retried - retried(delivery),
+                bytes - StateSizes.delivery(delivery));
     }
 
     private static int retried(Delivery delivery) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Immutable and thread-safe. The version increases with each change and is the same on all members. A node preserves
 /// unknown keys, which a node of a later version has set.
 public final class SettingsTable {
-    static final SettingsTable EMPTY = new SettingsTable(NestedMap.empty(), 0);
+    static final SettingsTable EMPTY = new SettingsTable(NestedMap.empty(StateSizes.TEXTS), 0);
 
     private final NestedMap<String, String> values;
     private final long version;
@@ -25,6 +25,10 @@ public final class SettingsTable {
 
     public long version() {
         return version;
+    }
+
+    long bytes() {
+        return values.bytes();
     }
 
     /// Values of all scopes.
@@ -56,7 +60,7 @@ public final class SettingsTable {
     }
 
     public SettingsTable after(StateChange.SettingsChanged change) {
-        var changed = values.of(change.scope());
+        var changed = values.sized(change.scope());
         for (var key : change.removed()) changed = changed.without(key);
         for (var each : change.set().entrySet()) changed = changed.with(each.getKey(), each.getValue());
         return new SettingsTable(values.with(change.scope(), changed), change.version());

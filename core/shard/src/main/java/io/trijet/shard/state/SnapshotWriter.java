@@ -2,8 +2,10 @@
 package io.trijet.shard.state;
 
 import io.trijet.replication.FeatureLevel;
+import io.trijet.storage.Spool;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -59,7 +61,17 @@ public final class SnapshotWriter {
         return parts.isEmpty();
     }
 
-    /// The checkpoint, once all is written.
+    /// The bytes that are written and not moved yet.
+    public int bufferedBytes() {
+        return out.bufferedBytes();
+    }
+
+    /// Moves them to the spool, which has the earlier ones.
+    public void moveTo(Spool spool) throws IOException {
+        out.moveTo(spool);
+    }
+
+    /// The checkpoint, once all is written, if nothing was moved.
     public MemorySegment bytes() {
         assert parts.isEmpty() : parts.size() + " parts are not written yet";
         return out.toSegment();

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Encodes and decodes state changes: one byte for the kind, then the fields in the order of its record. A list is a
@@ -57,6 +58,8 @@ public final class StateChangeCodec {
 
     /// A group's retry policy is stored as JSON among its attributes, under a name that no client can set.
     private static final String RETRY_POLICY = "groupRetryPolicy";
+
+    private static final int PIECE_ELEMENTS = 1024;
 
     private StateChangeCodec() {}
 
@@ -123,6 +126,30 @@ public final class StateChangeCodec {
         var change = change(in);
         in.end();
         return change;
+    }
+
+    /// Decodes a change of a checkpoint. One with many offsets or deliveries comes in pieces, because as a list they
+    /// take several times the memory that they take in the state.
+    static void decodeInPieces(MemorySegment bytes, Consumer<StateChange> each) {
+        var in = new StateReader(bytes);
+        switch (in.int8()) {
+            case TOPICS_PUT -> pieces(in, StateChangeCodec::topic, StateChange.TopicsPut::new, each);
+            case GROUPS_PUT -> pieces(in, StateChangeCodec::group, StateChange.GroupsPut::new, each);
+            case OFFSETS_COMMITTED -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsCommitted::new, each);
+            case OFFSETS_RESET -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsReset::new, each);
+            case INVISIBLE_UNTIL -> pieces(in, StateChangeCodec::delivery, StateChange.InvisibleUntil::new, each);
+            default -> each.accept(decode(bytes));
+        }
+    }
+
+    private static <T> void pieces(
+            StateReader in,
+            Function<StateReader, T> element,
+            Function<List<T>, StateChange> change,
+            Consumer<StateChange> each) {
+        for (int left = in.count(); left > 0; left -= PIECE_ELEMENTS)
+            each.accept(change.apply(list(in, Math.min(left, PIECE_ELEMENTS), element)));
+        in.end();
     }
 
     /// The topics that a change deletes, if it is such a one: looked at without decoding the others.
@@ -291,7 +318,10 @@ public final class StateChangeCodec {
     }
 
     static <T> List<T> list(StateReader in, Function<StateReader, T> each) {
-        int count = in.count();
+        return list(in, in.count(), each);
+    }
+
+    private static <T> List<T> list(StateReader in, int count, Function<StateReader, T> each) {
         var list = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) list.add(each.apply(in));
         return list;

@@ -1,20 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 
 /// The broker state at the log's end and at its safe end, so that changes that are not safe can be rolled
 /// back.
 ///
-/// Owned by the shard's lane. States share everything unchanged, so keeping one per change that is not yet safe costs
-/// only as much as the changes.
+/// Owned by the shard's lane. States share everything unchanged, but each holds its own paths through the trees. So
+/// when many changes are not safe, the states after those that only record consumers' progress are skipped. Such a
+/// change enters the safe state with a later state, or when the indexer passes its record.
 final class StateHistory {
+    /// For the states that are not safe.
+    private static final long MAX_BYTES = 1 << 20;
+
+    /// A state takes about so much, and so many times its record.
+    private static final int VERSION_BYTES = 1536;
+
+    private static final int RECORD_FACTOR = 4;
+
     /// State after the record that ends at `end`.
-    private record Version(long end, BrokerState state) {}
+    private record Version(long end, BrokerState state, long bytes, boolean maySkip) {}
 
     private final ArrayDeque<Version> unsafe = new ArrayDeque<>();
-    private Version safe = new Version(0, new BrokerState());
+    private Version safe = new Version(0, new BrokerState(), 0, false);
     private long safeEnd;
+    private long unsafeBytes;
 
     BrokerState latest() {
         return unsafe.isEmpty() ? safe.state : unsafe.getLast().state;
@@ -31,26 +42,51 @@ final class StateHistory {
     }
 
     /// The record of this change ends at `end`, above all that was applied before.
-    void apply(long end, StateChange change) {
-        var version = new Version(end, latest().after(change));
-        if (end <= safeEnd) safe = version;
-        else unsafe.add(version);
+    void apply(long end, StateChange change, long recordBytes) {
+        var version = new Version(
+                end, latest().after(change), VERSION_BYTES + RECORD_FACTOR * recordBytes, isProgress(change));
+        if (end <= safeEnd) {
+            safe = version;
+            return;
+        }
+        if (unsafeBytes > MAX_BYTES && unsafe.getLast().maySkip) unsafeBytes -= unsafe.removeLast().bytes;
+        unsafe.add(version);
+        unsafeBytes += version.bytes;
+    }
+
+    private static boolean isProgress(StateChange change) {
+        return change instanceof StateChange.Popped
+                || change instanceof StateChange.Acknowledged
+                || change instanceof StateChange.InvisibleUntil
+                || change instanceof StateChange.OffsetsCommitted
+                || change instanceof StateChange.GroupStarted
+                || change instanceof StateChange.QueuesLocked
+                || change instanceof StateChange.QueuesUnlocked;
+    }
+
+    /// Called for each safe record, in order, once it is applied.
+    void passed(long end, MemorySegment payload) {
+        if (end > safe.end) safe = new Version(end, safe.state.after(StateChangeCodec.decode(payload)), 0, false);
     }
 
     /// Everything below the position is safe.
     void safe(long position) {
         safeEnd = position;
-        while (!unsafe.isEmpty() && unsafe.getFirst().end <= position) safe = unsafe.removeFirst();
+        while (!unsafe.isEmpty() && unsafe.getFirst().end <= position) {
+            safe = unsafe.removeFirst();
+            unsafeBytes -= safe.bytes;
+        }
     }
 
     /// Rolls back the changes that are not safe.
     void rewind() {
         unsafe.clear();
+        unsafeBytes = 0;
     }
 
     /// Begins again with the state of this position.
     void restart(long position, BrokerState state) {
-        unsafe.clear();
-        safe = new Version(position, state);
+        rewind();
+        safe = new Version(position, state, 0, false);
     }
 }

@@ -41,13 +41,19 @@ public final class StateMachine {
     /// What one record can hold.
     private final int maxChangeBytes;
     private final NodeConfig config;
+    private final int shard;
+    private final StateMemory memory;
+    private final StateAdmission admission;
     private final Map<OffsetKey, Long> gathered = new LinkedHashMap<>();
     private final StateHistory history = new StateHistory();
     /// How many of those gathered are in queues in which their groups had none.
     private int gatheredAnew;
     private Lane.@Nullable Timer batchTimer;
 
-    public StateMachine(ShardContext context, Appender appender) {
+    public StateMachine(ShardContext context, Appender appender, StateMemory memory) {
+        this.shard = context.number();
+        this.memory = memory;
+        this.admission = new StateAdmission(memory, shard);
         this.config = context.config();
         this.appender = appender;
         this.clock = context.clock();
@@ -56,18 +62,24 @@ public final class StateMachine {
         this.maxChangeBytes = config.settings().storage().maxPayloadBytes();
     }
 
+    /// To be asked before proposing a change that adds state.
+    public StateAdmission admission() {
+        return admission;
+    }
+
     /// What holds now: a value, ask again for each request.
     public BrokerState state() {
         return history.latest();
     }
 
-    /// What holds at the safe end, and will always have held.
+    /// What holds at the safe end, and will always have held. Consumers' progress in it may be as old as the
+    /// indexer's position.
     public BrokerState safeState() {
         return history.safe();
     }
 
     /// Where the last record ends that made the safe state: it is that of each position from there up to the
-    /// safe end.
+    /// indexer's.
     public long safeStateEnd() {
         return history.end();
     }
@@ -88,9 +100,24 @@ public final class StateMachine {
 
     /// Why the group's offsets in these queues cannot be kept; empty if they are already, or there is room.
     public Optional<String> fault(String group, Collection<QueueKey> queues) {
+        long added = addedOffsets(group, queues);
+        if (added == 0) return Optional.empty();
+        boolean fits = (gatheredAnew + added) * StateSizes.OFFSET <= admission.freeBytes();
+        return countFault(added).or(() -> fits ? Optional.empty() : Optional.of(admission.reject()));
+    }
+
+    /// The same for a reset. It needs no memory where the group consumes already, because it ends the deliveries there.
+    public Optional<String> resetFault(String group, Collection<QueueKey> queues) {
+        long added = addedOffsets(group, queues);
+        return added < queues.size() ? countFault(added) : fault(group, queues);
+    }
+
+    private long addedOffsets(String group, Collection<QueueKey> queues) {
+        return queues.stream().filter(queue -> offset(group, queue).isEmpty()).count();
+    }
+
+    private Optional<String> countFault(long added) {
         int maxOffsets = config.limits().count(Limit.MAX_CONSUMER_OFFSETS);
-        long added =
-                queues.stream().filter(queue -> offset(group, queue).isEmpty()).count();
         if (added == 0 || state().offsetCount() + gatheredAnew + added <= maxOffsets) return Optional.empty();
         return Optional.of("the maximum of " + maxOffsets
                 + " consumer offsets is reached: max-consumer-offsets; delete unused groups");
@@ -145,19 +172,36 @@ public final class StateMachine {
 
     /// Applies the payload of a STATE record that was read from the log and ends at `end`.
     public void applyRecord(long end, MemorySegment payload) {
-        history.apply(end, StateChangeCodec.decode(payload));
+        history.apply(end, StateChangeCodec.decode(payload), payload.byteSize());
+        account();
+    }
+
+    /// The indexer has come to this safe STATE record, which is applied already.
+    public void passedRecord(long end, MemorySegment payload) {
+        history.passed(end, payload);
+    }
+
+    /// Drops the state and reads that of a checkpoint, so that the heap does not hold both. `restart` must follow.
+    public StateSnapshot load(MemorySegment checkpoint) {
+        restart(0, new BrokerState());
+        return StateSnapshot.restore(checkpoint, soFar -> {
+            memory.setState(shard, soFar);
+            return soFar;
+        });
     }
 
     /// Rolls back the changes that are not safe, after a loss of leadership. The batched offsets were meant for
     /// another log.
     public void rewind() {
         history.rewind();
+        account();
         forgetGathered();
     }
 
     /// Begins again with the state of this position.
     public void restart(long position, BrokerState state) {
         history.restart(position, state);
+        account();
         forgetGathered();
     }
 
@@ -168,6 +212,11 @@ public final class StateMachine {
                 payload.length,
                 (target, _) -> MemorySegment.copy(payload, 0, target, ValueLayout.JAVA_BYTE, 0, payload.length),
                 whenKnown);
-        history.apply(end, change);
+        history.apply(end, change, payload.length);
+        account();
+    }
+
+    private void account() {
+        memory.setState(shard, state());
     }
 }

@@ -44,12 +44,14 @@ final class StateReader {
     }
 
     String text() {
-        return new String(block(), StandardCharsets.UTF_8);
+        var block = block();
+        return block.byteSize() == 0 ? "" : new String(block.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
     }
 
-    byte[] block() {
+    /// Without a copy.
+    MemorySegment block() {
         int length = count();
-        return bytes.asSlice(take(length), length).toArray(ValueLayout.JAVA_BYTE);
+        return bytes.asSlice(take(length), length);
     }
 
     void end() {

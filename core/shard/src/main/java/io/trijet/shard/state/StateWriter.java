@@ -1,14 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.storage.Spool;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// A growable big-endian byte buffer. A string is written as its length in bytes (i32) and UTF-8.
 final class StateWriter {
     private byte[] bytes;
     private int length;
+
+    /// Bytes that were moved to a spool, and the lengths of the blocks that began there, by position.
+    private int moved;
+
+    private final Map<Integer, Integer> lateLengths = new TreeMap<>();
 
     StateWriter() {
         this(256);
@@ -22,14 +32,30 @@ final class StateWriter {
     /// Begins a block whose length is not known yet: returns what `end` is given.
     int begin() {
         int32(0);
-        return length;
+        return Math.addExact(moved, length);
     }
 
     void end(int begin) {
-        int blockLength = length - begin;
-        length = begin - Integer.BYTES;
-        int32(blockLength);
-        length = begin + blockLength;
+        int at = begin - Integer.BYTES;
+        int blockLength = Math.addExact(moved, length) - begin;
+        if (at < moved) lateLengths.put(at, blockLength);
+        else ByteBuffer.wrap(bytes).putInt(at - moved, blockLength);
+    }
+
+    int bufferedBytes() {
+        return length;
+    }
+
+    /// Moves what is buffered to the spool, which has all that was written before.
+    void moveTo(Spool spool) throws IOException {
+        spool.append(toSegment());
+        moved = Math.addExact(moved, length);
+        length = 0;
+        for (var late : lateLengths.entrySet())
+            spool.write(
+                    late.getKey(),
+                    new StateWriter(Integer.BYTES).int32(late.getValue()).toSegment());
+        lateLengths.clear();
     }
 
     StateWriter int8(int value) {

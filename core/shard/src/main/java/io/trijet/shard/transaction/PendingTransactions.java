@@ -7,6 +7,7 @@ import io.trijet.shard.config.TransactionLimits;
 import io.trijet.shard.index.IndexFeeder;
 import io.trijet.shard.index.IndexedMessage;
 import io.trijet.shard.message.MessageWriter;
+import io.trijet.shard.state.StateAdmission;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.PersistentMap;
 import io.trijet.storage.StorageContext;
@@ -40,6 +41,10 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
 
     private PersistentMap<Long, PendingTransaction> pending = PersistentMap.empty();
     private Runnable whenFed = () -> {};
+
+    /// Null in a command that works on files.
+    private @Nullable StateAdmission admission;
+
     private long position;
     private long savedPosition;
     /// The one that is being written; null between two.
@@ -84,6 +89,16 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         if (saved.isPresent()) PendingSnapshot.read(saved.get().state(), each -> put(each.due(firstDueNanos(each))));
     }
 
+    /// From now on the transactions count as replicated state in the node's memory budget.
+    public void accountIn(StateAdmission shardAdmission) {
+        admission = shardAdmission;
+        account();
+    }
+
+    private void account() {
+        if (admission != null) admission.countTransactions(pending.size());
+    }
+
     private void put(PendingTransaction transaction) {
         pending = pending.with(transaction.position(), transaction);
     }
@@ -96,12 +111,26 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
 
     /// Whether one more half message is taken.
     public boolean hasRoom() {
+        return isBelowMax() && (admission == null || admission.admitsTransaction(pending.size()));
+    }
+
+    private boolean isBelowMax() {
         return pending.size() < settings.get().max;
+    }
+
+    /// Counts a half message that is not taken, and returns the reason for its producer.
+    public String reject() {
+        return admission != null && isBelowMax()
+                ? pending.size() + " transactions are undecided: " + admission.reject()
+                : rejection();
     }
 
     /// Why a half message is not taken, for people.
     public String rejection() {
-        return pending.size() + " transactions are undecided, max-pending-transactions is " + settings.get().max
+        var limit = admission != null && isBelowMax()
+                ? admission.describe()
+                : "max-pending-transactions is " + settings.get().max;
+        return pending.size() + " transactions are undecided, " + limit
                 + ": check whether their producers respond to transaction checks";
     }
 
@@ -205,6 +234,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     public void fedTo(long fed) {
         assert fed >= position : fed + " below " + position;
         position = fed;
+        account();
         if (position - savedPosition >= settings.get().savedEveryBytes && writing == null) save();
         whenFed.run();
     }
@@ -243,11 +273,13 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         if (cut >= position) return;
         files.truncateAfter(cut);
         load();
+        account();
     }
 
     @Override
     public void deleteBelow(long below) {
         pending = pending.withoutRange(0L, below);
+        account();
     }
 
     @Override
@@ -258,6 +290,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         pending = PersistentMap.empty();
         position = start;
         savedPosition = start;
+        account();
     }
 
     @Override

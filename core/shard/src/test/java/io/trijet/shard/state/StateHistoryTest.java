@@ -4,6 +4,8 @@ package io.trijet.shard.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.storage.index.QueueKey;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +20,32 @@ class StateHistoryTest {
         return state.catalog().topics().stream().map(TopicConfig::name).toList();
     }
 
+    private static StateChange commit(int queueId) {
+        return new StateChange.OffsetsCommitted(
+                List.of(new StateChange.GroupOffset("g", new QueueKey("T", queueId), 1)));
+    }
+
+    @Test
+    void of_many_unsafe_changes_progress_is_read_again_and_the_catalog_is_safe_at_once() {
+        for (int end = 1; end <= 10_000; end++) history.apply(end, end == 5_000 ? topic("A") : commit(end), 50);
+
+        history.safe(6_000);
+        assertThat(topicsOf(history.safe())).containsExactly("A");
+        assertThat(history.end()).as("the last state that was kept").isEqualTo(5_000);
+
+        for (int end = 1; end <= 6_000; end++)
+            history.passed(end, MemorySegment.ofArray(StateChangeCodec.encode(commit(end))));
+        assertThat(history.safe().offsetCount()).isEqualTo(5_999);
+        assertThat(history.latest().offsetCount()).isEqualTo(9_999);
+
+        history.safe(10_000);
+        assertThat(history.safe()).isSameAs(history.latest());
+    }
+
     @Test
     void a_change_is_in_the_safe_state_once_its_whole_record_is_safe() {
-        history.apply(100, topic("A"));
-        history.apply(200, topic("B"));
+        history.apply(100, topic("A"), 50);
+        history.apply(200, topic("B"), 50);
         history.safe(199);
 
         assertThat(topicsOf(history.latest())).containsExactly("A", "B");
@@ -36,20 +60,20 @@ class StateHistoryTest {
     @Test
     void what_is_not_safe_is_taken_back() {
         history.safe(100);
-        history.apply(100, topic("A"));
-        history.apply(200, topic("B"));
+        history.apply(100, topic("A"), 50);
+        history.apply(200, topic("B"), 50);
 
         history.rewind();
 
         assertThat(topicsOf(history.latest())).containsExactly("A");
-        history.apply(180, topic("C"));
+        history.apply(180, topic("C"), 50);
         history.safe(180);
         assertThat(topicsOf(history.safe())).containsExactly("A", "C");
     }
 
     @Test
     void it_begins_again_with_the_state_of_another_position() {
-        history.apply(100, topic("A"));
+        history.apply(100, topic("A"), 50);
 
         history.restart(50, new BrokerState().after(topic("B")));
 

@@ -4,10 +4,12 @@ package io.trijet.storage.index;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.storage.Spool;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -65,7 +67,7 @@ public final class Checkpoints {
     private void openAll() throws IOException {
         for (var name : disk.names()) {
             sequence = Math.max(sequence, Long.parseLong(name));
-            var content = read(name);
+            var content = read(disk, name);
             if (content.isPresent()) {
                 writeAgain(name, content.get());
                 durable.put(Long.parseLong(name), content.get().get(RunFile.LONG, POSITION));
@@ -80,9 +82,9 @@ public final class Checkpoints {
     }
 
     /// Empty if the checkpoint is incomplete or unreadable.
-    private Optional<MemorySegment> read(String name) {
+    private static Optional<MemorySegment> read(Disk disk, String name) {
         try {
-            return Optional.of(disk.read(name)).filter(content -> isSound(content, name));
+            return Optional.of(Spool.contentOf(disk, name)).filter(content -> isSound(content, name));
         } catch (IOException e) {
             LOG.warn("checkpoint cannot be read file={}/{} why={}", DIRECTORY, name, e.toString());
             return Optional.empty();
@@ -93,7 +95,11 @@ public final class Checkpoints {
     /// after a failed fsync it treats them as clean.
     private void writeAgain(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
-            file.write(0, content);
+            // Through copies, because the content may be a mapping of this very file.
+            for (long at = 0; at < content.byteSize(); at += Spool.MAX_HEAP_BYTES) {
+                var piece = content.asSlice(at, Math.min(Spool.MAX_HEAP_BYTES, content.byteSize() - at));
+                file.write(at, MemorySegment.ofArray(piece.toArray(ValueLayout.JAVA_BYTE)));
+            }
             file.fsync();
         }
     }
@@ -115,7 +121,7 @@ public final class Checkpoints {
     public Optional<Checkpoint> latest() {
         for (long each : durable.descendingKeySet()) {
             String name = RunFile.name(each);
-            var content = read(name);
+            var content = read(disk, name);
             if (content.isPresent())
                 return content.map(
                         found -> new Checkpoint(found.get(RunFile.LONG, POSITION), found.asSlice(HEADER_BYTES)));
@@ -123,6 +129,16 @@ public final class Checkpoints {
             LOG.warn("damaged checkpoint ignored file={}/{}", DIRECTORY, name);
         }
         return Optional.empty();
+    }
+
+    /// The state of the youngest whole checkpoint in a shard's directory, which is not changed.
+    public static Optional<MemorySegment> latestIn(Disk shard) throws IOException {
+        if (!shard.hasDirectory(DIRECTORY)) return Optional.empty();
+        var disk = shard.directory(DIRECTORY);
+        return disk.names().reversed().stream()
+                .flatMap(name -> read(disk, name).stream())
+                .findFirst()
+                .map(content -> content.asSlice(HEADER_BYTES));
     }
 
     /// Position of the oldest checkpoint that is kept: the log from there on is still needed. 0 without one.
@@ -134,11 +150,7 @@ public final class Checkpoints {
     /// another one is being written or the disk has no room for it: the log has the same information, and
     /// needs the remaining space.
     public boolean save(long position, MemorySegment state, Runnable whenDurable) throws IOException {
-        if (saving) return false;
-        if (disk.usableBytes() < HEADER_BYTES + state.byteSize() + LEFT_FOR_THE_LOG_BYTES) {
-            context.meter().add(StorageMetric.CHECKPOINTS_PUT_OFF, 1);
-            return false;
-        }
+        if (saving || isPutOff(state.byteSize())) return false;
         long number = ++sequence;
         var file = create(number, position, state);
         saving = true;
@@ -151,6 +163,18 @@ public final class Checkpoints {
                 },
                 failed);
         file.fsync(context.lane(), written);
+        return true;
+    }
+
+    /// For a state that is being encoded.
+    public Spool newSpool() {
+        return new Spool(context.disk());
+    }
+
+    /// True, and counted, if the disk has no room for a state of this size.
+    public boolean isPutOff(long stateBytes) throws IOException {
+        if (disk.usableBytes() >= HEADER_BYTES + stateBytes + LEFT_FOR_THE_LOG_BYTES) return false;
+        context.meter().add(StorageMetric.CHECKPOINTS_PUT_OFF, 1);
         return true;
     }
 

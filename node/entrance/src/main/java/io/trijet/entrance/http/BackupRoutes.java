@@ -13,11 +13,15 @@ import io.trijet.api.answer.LogAnswers.LeaderEnd;
 import io.trijet.api.answer.LogAnswers.LogExtent;
 import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
+import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptFetchRequest;
 import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.util.function.Consumer;
 
 /// The routes through which `trijet backup` reads a cluster: the shards, and each shard's safe end, records and latest
@@ -145,13 +149,23 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
 
     private void checkpoint(ServerRequest request, ServerResponse response) {
         var found = queries.checkpoint(shard(request));
-        var body = found.map(checkpoint -> ByteBuffer.allocate(
-                                Math.toIntExact(Long.BYTES + checkpoint.state().byteSize()))
-                        .putLong(checkpoint.position())
-                        .put(checkpoint.state().asByteBuffer())
-                        .array())
-                .orElse(new byte[0]);
-        response.header(HeaderNames.CONTENT_TYPE, BYTES).send(body);
+        response.header(HeaderNames.CONTENT_TYPE, BYTES);
+        if (found.isPresent()) stream(found.get(), response);
+        else response.send(new byte[0]);
+    }
+
+    /// In pieces, because a checkpoint may be too large for the heap.
+    private static void stream(Checkpoints.Checkpoint checkpoint, ServerResponse response) {
+        var state = checkpoint.state().asByteBuffer();
+        response.contentLength((long) Long.BYTES + state.remaining());
+        try (var out = response.outputStream()) {
+            out.write(ByteBuffer.allocate(Long.BYTES)
+                    .putLong(checkpoint.position())
+                    .array());
+            Channels.newChannel(out).write(state);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// The broker name that is asked for, if this node has its messages.

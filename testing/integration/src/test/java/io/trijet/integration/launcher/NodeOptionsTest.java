@@ -32,11 +32,8 @@ final class NodeOptionsTest {
     }
 
     private long mebibytes(Map<String, String> environment) throws Exception {
-        return mebibytes(environment, "n0.conf");
-    }
 
-    private long mebibytes(Map<String, String> environment, String file) throws Exception {
-        return checkout.run(environment, "server", "-c", file).lines().stream()
+        return checkout.run(environment, "server", "-c", "n0.conf").lines().stream()
                 .filter(line -> line.startsWith("-Xmx"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
                 .reduce(0, (_, last) -> last);
@@ -44,18 +41,15 @@ final class NodeOptionsTest {
 
     /// A node that needs more than any machine has gets half of this one's memory.
     @Test
-    void a_node_whose_limits_need_more_heap_has_more() throws Exception {
+    void a_node_whose_limits_or_state_need_more_heap_has_more() throws Exception {
         long usual = mebibytes(Map.of());
         Checkout.program(checkout.jdk().resolve("bin/java"), """
                 #!/bin/sh
                 case "$*" in *--print-heap*) echo 999999999; exit ;; esac
                 printf '%s\\n' "$@"
                 """);
-        assertThat(mebibytes(Map.of())).isEqualTo(usual);
-        assertThat(mebibytes(Map.of("TRIJET_MAX_TOPICS", "9000000"))).isGreaterThan(usual);
-        assertThat(mebibytes(Map.of("TRIJET_GROUPS", "a,b,c,d"))).isGreaterThan(usual);
-        var file = Files.writeString(temporary.resolve("four.conf"), "mode = raft\ngroups = a,b,c,d\n");
-        assertThat(mebibytes(Map.of(), file.toString())).isGreaterThan(usual);
+        assertThat(mebibytes(Map.of())).isGreaterThan(usual).isLessThan(999_999_999);
+        assertThat(mebibytes(Map.of("TRIJET_NODE_HEAP", "300m"))).isEqualTo(300);
     }
 
     @Test

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static io.trijet.broker.StateClient.busy;
+import static io.trijet.broker.StateClient.done;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.shard.config.NodeList;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/// Admission of replicated state in a `raft` cluster with three broker names, whose node n2 has a small heap.
+final class StateBudgetTest {
+    private static final List<String> NAMES = List.of("broker-a", "broker-b", "broker-c");
+    private static final long SMALL_HEAP = 1 << 20;
+    private static final long LIMIT = MemoryShare.STATE.reservedBytes(SMALL_HEAP);
+    private static final Duration REPORTED = Duration.ofSeconds(3);
+
+    /// More than n2 can hold unacknowledged.
+    private static final int BACKLOG = 3000;
+
+    private TestCluster cluster = cluster(3);
+
+    private static TestCluster cluster(int nodes) {
+        var cluster = new TestCluster(ReplicationMode.RAFT, nodes, NAMES, UnaryOperator.identity());
+        cluster.opener = ReplicationFactory::open;
+        return cluster;
+    }
+
+    private void start(long heapOfN2) {
+        cluster.node(2).machine.heap(heapOfN2);
+        cluster.start();
+        cluster.pass(REPORTED);
+        assertThat(cluster.node(2).leads(0)).isFalse();
+    }
+
+    private StateClient client(int shard) {
+        return new StateClient(new TestClient(cluster, cluster.node(0), shard), NAMES.get(shard));
+    }
+
+    private StateClient withBacklog(int shard) {
+        var client = client(shard);
+        client.send(BACKLOG);
+        return client;
+    }
+
+    private long used(int node) {
+        cluster.pass(Duration.ofMillis(500));
+        return cluster.node(node).broker().parts().environment().memory().usedBytes(MemoryShare.STATE);
+    }
+
+    private void restart(int node, long heapBytes) {
+        cluster.node(node).kill();
+        cluster.node(node).machine.heap(heapBytes);
+        cluster.node(node).start();
+        cluster.pass(Duration.ofSeconds(6));
+    }
+
+    @Test
+    void a_failing_group_gets_half_of_the_smallest_replica_and_others_go_on() {
+        start(SMALL_HEAP);
+        var first = withBacklog(0);
+        var second = withBacklog(1);
+
+        first.fail(first.popUntilBusy("failing"), 60_000).forEach(StateClient::done);
+        second.popUntilBusy("failing");
+
+        assertThat(busy(first.pop("failing"))).contains("group failing", "memory budget for state", "node n2");
+        assertThat(used(2)).isBetween(LIMIT * 2 / 5, LIMIT / 2).isEqualTo(used(0));
+        assertThat(first.popUntilBusy("healthy")).hasSizeGreaterThan(400);
+    }
+
+    @Test
+    void failing_groups_on_all_broker_names_leave_room_for_a_healthy_one_and_the_operator() {
+        start(SMALL_HEAP);
+        var clients = List.of(withBacklog(0), withBacklog(1), withBacklog(2));
+
+        for (int group = 0; group < 7; group++) clients.get(group % 3).popUntilBusy("failing-" + group);
+
+        assertThat(used(2)).isBetween(LIMIT * 4 / 5, LIMIT);
+        var client = clients.getFirst();
+        done(client.putGroup("healthy", 16));
+        for (int round = 0; round < 3; round++)
+            for (var message : StateClient.held("healthy", client.pop("healthy"))) done(client.acknowledge(message));
+    }
+
+    @Test
+    void at_the_budget_new_state_is_busy_and_what_frees_memory_goes_on() {
+        start(SMALL_HEAP);
+        var client = withBacklog(0);
+        done(client.putGroup("g", 1));
+        done(client.putGroup("pulling", 1));
+        done(client.commit("pulling", 0));
+        done(client.lock("pulling", 0));
+        var halves = List.of(done(client.sendHalf()), done(client.sendHalf()), done(client.sendHalf()));
+        var held = client.popUntilBusy("g");
+        int keys = 0;
+        for (int length : new int[] {4000, 1})
+            while (client.putValue("k" + keys, length).code() == 0) keys++;
+
+        assertThat(used(2)).isBetween(LIMIT - 200, LIMIT);
+        var added = List.of(
+                client.putValue("new", 1),
+                client.putGroup("new", 1),
+                client.client().sendMessage("new".repeat(20), "m"),
+                client.commit("pulling", 1),
+                client.lock("pulling", 1),
+                client.pop("g"),
+                client.pop("new"),
+                client.sendHalf());
+        for (var response : added) assertThat(busy(response)).contains("memory budget for state");
+
+        done(client.putGroup("pulling", 2));
+        done(client.commit("pulling", 0));
+        done(client.lock("pulling", 0));
+        done(client.client().sendMessage("T", "m"));
+        failUntilDeadLettered(client, held.getFirst());
+        done(client.acknowledge(held.getLast()));
+        done(client.commitHalf(halves.getFirst()));
+        done(client.reset("g"));
+
+        assertThat(used(2)).isLessThan(LIMIT * 2 / 3);
+        done(client.commit("pulling", 1));
+        done(client.sendHalf());
+    }
+
+    private void failUntilDeadLettered(StateClient client, StateClient.Held message) {
+        done(client.fail(List.of(message), 1).getFirst());
+        cluster.pass(Duration.ofMillis(100));
+        assertThat(StateClient.held("g", client.pop("g", 1)))
+                .extracting(StateClient.Held::offset)
+                .containsExactly(message.offset());
+        cluster.pass(Duration.ofMillis(100));
+        busy(client.pop("g"));
+        cluster.pass(Duration.ofMillis(500));
+        assertThat(TestClient.field(
+                        client.ask(RequestCode.GET_MAX_OFFSET, "topic", "%DLQ%g", "queueId", "0"), "offset"))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void a_small_replica_counts_while_it_is_down_and_until_it_has_more_heap() {
+        start(SMALL_HEAP);
+        cluster.node(2).kill();
+        restart(0, MemoryBudget.DEFAULT_HEAP_BYTES);
+        restart(1, MemoryBudget.DEFAULT_HEAP_BYTES);
+
+        var client = withBacklog(0);
+        client.popUntilBusy("g");
+        assertThat(busy(client.pop("g"))).contains("node n2");
+
+        cluster.node(2).machine.heap(2 * SMALL_HEAP);
+        cluster.node(2).start();
+        cluster.pass(REPORTED);
+        done(client(0).pop("g"));
+        assertThat(used(2)).isEqualTo(used(0));
+    }
+
+    @Test
+    void a_node_that_reports_nothing_is_taken_to_have_the_leaders_heap() {
+        cluster.node(2).surroundings = LosingNetwork.where((_, channel) -> channel.equals("cluster memory"));
+        start(SMALL_HEAP);
+        var client = withBacklog(0);
+
+        for (int popped = 0; popped < BACKLOG; popped += 32) done(client.pop("g"));
+
+        assertThat(cluster.node(2).broker().warnings()).anyMatch(warning -> warning.contains("TRIJET_NODE_HEAP=2m"));
+    }
+
+    @Test
+    void state_from_a_larger_heap_stops_neither_healthy_groups_nor_its_deletion() {
+        start(MemoryBudget.DEFAULT_HEAP_BYTES);
+        var client = withBacklog(0);
+        var held = new ArrayList<StateClient.Held>();
+        while (held.size() < BACKLOG) held.addAll(StateClient.held("g", client.pop("g")));
+        done(client.pop("healthy", 1));
+
+        restart(2, SMALL_HEAP / 4);
+
+        assertThat(client.fail(held.subList(0, 1000), 60_000))
+                .extracting(Frame::code)
+                .startsWith(0)
+                .endsWith(ResponseCode.SYSTEM_BUSY);
+        for (int round = 0; round < 2; round++)
+            for (var message : StateClient.held("healthy", client.pop("healthy"))) done(client.acknowledge(message));
+        done(client.putGroup("new", 1));
+        done(client.ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName", "g"));
+        assertThat(used(2)).isLessThan(LIMIT / 40);
+    }
+
+    @Test
+    void a_node_that_cannot_load_its_state_names_a_heap_with_which_it_starts() {
+        start(MemoryBudget.DEFAULT_HEAP_BYTES);
+        var client = client(0);
+        for (int key = 0; key < 400; key++) done(client.putValue("k" + key, 4000));
+        cluster.pass(Duration.ofSeconds(7));
+
+        assertThatThrownBy(() -> restart(2, SMALL_HEAP)).hasStackTraceContaining("start it with TRIJET_NODE_HEAP=3m");
+
+        restart(2, 3 << 20);
+        assertThat(used(2)).isEqualTo(used(0));
+    }
+
+    @Test
+    void a_leader_counts_a_replicas_broker_names_of_which_it_has_no_replica_itself() {
+        cluster = cluster(5);
+        var members = new LinkedHashMap<NodeId, Address>();
+        for (var node : cluster.nodes) {
+            node.machine.heap(16 * SMALL_HEAP);
+            members.put(
+                    node.config.self(), new Address(node.config.own().broker().host(), 10_912));
+        }
+        var list = NodeList.formed(members)
+                .after(members.keySet(), new TreeMap<>(), Set.of())
+                .withReplicationFactor(3, 3);
+        var both = cluster.nodes.stream()
+                .filter(node -> list.keeps(1, node.config.self()) && list.keeps(2, node.config.self()))
+                .findFirst()
+                .orElseThrow();
+        both.machine.heap(SMALL_HEAP);
+        cluster.start();
+        cluster.pass(REPORTED);
+        cluster.node(0).broker().changeNodes(list, _ -> {});
+        cluster.pass(Duration.ofSeconds(15));
+        var clients = List.of(withBacklog(1), withBacklog(2));
+        var apart = list.votersOf(2).stream()
+                .filter(node -> !list.keeps(1, node))
+                .sorted()
+                .findFirst()
+                .orElseThrow();
+        both.broker().transfer(NAMES.get(2), apart, _ -> {});
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(both.shard(2).replication().leader()).contains(apart);
+
+        for (int group = 0; group < 6; group++) clients.get(group / 3).popUntilBusy("g" + group);
+
+        assertThat(used(cluster.nodes.indexOf(both))).isBetween(LIMIT * 4 / 5, LIMIT);
+    }
+}

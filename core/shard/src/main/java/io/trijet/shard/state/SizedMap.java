@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.state;
+
+import io.trijet.storage.PersistentMap;
+import java.util.Collection;
+/// An immutable sorted map that knows how many bytes of heap its entries take. The figure depends on the content
+/// alone, not on the changes that led to it.
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+public record SizedMap<K extends Comparable<? super K>, V>(PersistentMap<K, V> map, long bytes, Sizer<K, V> sizer) {
+    /// The sizes of one kind of key.
+    interface KeySizer<K extends Comparable<? super K>> {
+        /// What an entry with this key adds to a map that has the `others`, without its value.
+        long bytes(K key, PersistentMap<K, ?> others);
+
+        /// An equal key that shares what it can with the `others`.
+        default K shared(K key, PersistentMap<K, ?> others) {
+            return key;
+        }
+    }
+
+    record Sizer<K extends Comparable<? super K>, V>(KeySizer<K> keys, ToLongFunction<V> values) {
+        SizedMap<K, V> empty() {
+            return new SizedMap<>(PersistentMap.<K, V>empty(), 0, this);
+        }
+    }
+
+    @Nullable
+    V get(K key) {
+        return map.get(key);
+    }
+
+    public Collection<V> values() {
+        return map.values();
+    }
+
+    int size() {
+        return map.size();
+    }
+
+    boolean isEmpty() {
+        return map.isEmpty();
+    }
+
+    SizedMap<K, V> with(K key, V value) {
+        var before = map.get(key);
+        long withValue = bytes + sizer.values.applyAsLong(value);
+        if (before != null)
+            return new SizedMap<>(map.with(key, value), withValue - sizer.values.applyAsLong(before), sizer);
+        return new SizedMap<>(
+                map.with(sizer.keys.shared(key, map), value), withValue + sizer.keys.bytes(key, map), sizer);
+    }
+
+    SizedMap<K, V> without(K key) {
+        var before = map.get(key);
+        if (before == null) return this;
+        var left = map.without(key);
+        return new SizedMap<>(left, bytes - sizer.keys.bytes(key, left) - sizer.values.applyAsLong(before), sizer);
+    }
+
+    /// Without the keys in `[first, end)`, which must be those of one topic.
+    SizedMap<K, V> withoutRange(K first, K end) {
+        var gone = map.subMap(first, end);
+        if (gone.isEmpty()) return this;
+        var left = map.withoutRange(first, end);
+        // What the keys share is counted with the first alone.
+        var others = left;
+        long freed = 0;
+        for (var each : gone.entrySet()) {
+            freed += sizer.keys.bytes(each.getKey(), others) + sizer.values.applyAsLong(each.getValue());
+            others = gone;
+        }
+        return new SizedMap<>(left, bytes - freed, sizer);
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.state;
+
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.PolicyEntry;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.NamedConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.shard.state.SizedMap.KeySizer;
+import io.trijet.shard.state.SizedMap.Sizer;
+import io.trijet.storage.PersistentMap;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.kept.ArchivedFile;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The bytes of heap that each item of replicated state takes, with compact object headers and compressed references.
+/// Pure. `StateSizesTest` compares the figures with a real heap.
+public final class StateSizes {
+    /// A node of a `PersistentMap` or a `TreeMap`.
+    private static final int ENTRY = 32;
+
+    /// A `Long` or a `QueueKey`.
+    private static final int SMALL = 16;
+
+    /// A list without its elements.
+    private static final int LIST = 32;
+
+    private static final int REFERENCE = 4;
+
+    /// A `SizedMap` without its entries.
+    private static final int MAP = 40;
+
+    /// An unmodifiable `TreeMap` and its views, without its entries.
+    private static final int TREE = 112;
+
+    static final int OFFSET = ENTRY + 2 * SMALL;
+
+    /// A `Delivery` in both indexes of its queue.
+    static final int DELIVERY = 48 + 2 * ENTRY + SMALL;
+
+    /// The time of a lock's last renewal. Only the leader has it, but any replica may become the leader.
+    static final int LOCK_RENEWAL = 80;
+
+    /// A pending transaction, and its part of the file that is being written.
+    static final int TRANSACTION = ENTRY + SMALL + 48 + 32;
+
+    private static final KeySizer<String> NAMES = (name, _) -> ENTRY + text(name);
+    private static final KeySizer<QueueKey> QUEUES = new QueueSizer();
+
+    static final Sizer<QueueKey, Long> OFFSETS = new Sizer<>(QUEUES, _ -> SMALL);
+    static final Sizer<QueueKey, String> LOCKS = new Sizer<>(QUEUES, client -> text(client) + LOCK_RENEWAL);
+    static final Sizer<QueueKey, QueueDeliveries> DELIVERIES = new Sizer<>(QUEUES, queue -> 72 + queue.bytes());
+    static final Sizer<String, List<Integer>> STARTS = byName(StateSizes::counts);
+    static final Sizer<String, String> TEXTS = byName(StateSizes::text);
+    static final Sizer<String, User> USERS = byName(StateSizes::user);
+    static final Sizer<String, Acl> ACLS = byName(acl -> 24 + policies(acl.custom()) + policies(acl.defaults()));
+    static final Sizer<String, RolesOfUser> ROLES = byName(given -> SMALL + list(given.roles(), StateSizes::text));
+    static final Sizer<Long, ArchivedFile> FILES =
+            new Sizer<>((_, _) -> ENTRY + SMALL, file -> 56 + text(file.object()));
+    static final Sizer<String, Long> RELEASED = byName(_ -> SMALL);
+
+    private StateSizes() {}
+
+    static <V> Sizer<String, V> byName(ToLongFunction<V> values) {
+        return new Sizer<>(NAMES, values);
+    }
+
+    static long map(SizedMap<?, ?> map) {
+        return MAP + map.bytes();
+    }
+
+    /// A lock in a topic in which its group has none yet.
+    public static long lock(String topic, String client) {
+        return ENTRY + SMALL + text(topic) + LOCKS.values().applyAsLong(client);
+    }
+
+    /// The most that the delivery can come to: each of its messages may get an invisible time of its own.
+    static long delivery(Delivery delivery) {
+        return delivery.count() * (DELIVERY + text(delivery.attemptId()));
+    }
+
+    /// Without its name.
+    static long config(NamedConfig<?> config) {
+        long bytes = switch (config) {
+            case TopicConfig _ -> 40;
+            case GroupConfig group ->
+                64
+                        + group.retryPolicy()
+                                .map(policy -> 2 * SMALL + list(policy.delaysMillis(), _ -> SMALL))
+                                .orElse(0L);
+        };
+        if (config.attributes().isEmpty()) return bytes;
+        for (var each : config.attributes().entrySet()) bytes += ENTRY + text(each.getKey()) + text(each.getValue());
+        return TREE + bytes;
+    }
+
+    static long perBroker(PerBroker<?> configs) {
+        long bytes = TREE + config(configs.common());
+        for (var each : configs.byBroker().entrySet())
+            bytes += ENTRY
+                    + text(each.getKey())
+                    + (each.getValue().equals(configs.common()) ? 0 : config(each.getValue()));
+        return bytes;
+    }
+
+    /// A string and its array. All empty strings of the state are one object.
+    static long text(String text) {
+        if (text.isEmpty()) return 0;
+        int width = 1;
+        for (int i = 0; i < text.length() && width == 1; i++) if (text.charAt(i) > 0xFF) width = 2;
+        return 24 + Math.ceilDiv(12 + (long) width * text.length(), 8) * 8;
+    }
+
+    private static long user(User user) {
+        return 24
+                + text(user.sealedSecret())
+                + user.rotation()
+                        .map(rotation -> 56 + text(rotation.formerSealed()))
+                        .orElse(0L);
+    }
+
+    private static long policies(List<PolicyEntry> entries) {
+        return list(
+                entries,
+                entry -> 48
+                        + text(entry.resource().name())
+                        + list(entry.actions(), _ -> 0)
+                        + list(entry.sources(), range -> 56 + text(range.toString())));
+    }
+
+    /// The JVM shares small `Integer`s.
+    private static long counts(List<Integer> counts) {
+        return list(counts, count -> count > Byte.MAX_VALUE ? SMALL : 0);
+    }
+
+    private static <T> long list(List<T> list, ToLongFunction<T> element) {
+        long bytes = list.isEmpty() ? 0 : LIST;
+        for (var each : list) bytes += REFERENCE + element.applyAsLong(each);
+        return bytes;
+    }
+
+    /// The queues of a topic in one map share its name, which takes more than all else that is kept for a queue.
+    private static final class QueueSizer implements KeySizer<QueueKey> {
+        @Override
+        public long bytes(QueueKey queue, PersistentMap<QueueKey, ?> others) {
+            return ENTRY + SMALL + (sibling(queue, others) == null ? text(queue.topic()) : 0);
+        }
+
+        @Override
+        public QueueKey shared(QueueKey queue, PersistentMap<QueueKey, ?> others) {
+            var sibling = sibling(queue, others);
+            return sibling == null ? queue : new QueueKey(sibling.topic(), queue.queueId());
+        }
+
+        private static @Nullable QueueKey sibling(QueueKey queue, PersistentMap<QueueKey, ?> others) {
+            var first = others.ceilingKey(new QueueKey(queue.topic(), Integer.MIN_VALUE));
+            return first != null && first.topic().equals(queue.topic()) ? first : null;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import io.trijet.environment.Disk;
+import io.trijet.environment.Disk.DiskFile;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Collects bytes whose size grows with the broker's state, without holding them on the heap: beyond a MiB they move
+/// to a file that has no name and is never fsynced. Owned by one lane.
+public final class Spool implements AutoCloseable {
+    public static final int MAX_HEAP_BYTES = 1 << 20;
+
+    /// The file has this name only while it is being opened.
+    private static final String NAME = "spool";
+
+    private final Disk disk;
+    private byte[] heap = new byte[0];
+    private @Nullable DiskFile file;
+    private long size;
+
+    public Spool(Disk disk) {
+        this.disk = disk;
+    }
+
+    /// The content of a file that no longer changes; a large one is mapped. It is read once first, so that a fault of
+    /// the disk is an `IOException`.
+    public static MemorySegment contentOf(Disk disk, String name) throws IOException {
+        try (var whole = disk.open(name)) {
+            long size = whole.size();
+            if (size <= MAX_HEAP_BYTES) return disk.read(name);
+            var piece = MemorySegment.ofArray(new byte[MAX_HEAP_BYTES]);
+            for (long at = 0; at < size; at += MAX_HEAP_BYTES)
+                whole.read(at, piece.asSlice(0, Math.min(MAX_HEAP_BYTES, size - at)));
+            return whole.map(size, Arena.ofAuto());
+        }
+    }
+
+    /// The space that so many bytes take on the disk while they are in a spool.
+    public static long diskBytes(long bytes) {
+        return bytes <= MAX_HEAP_BYTES ? 0 : bytes;
+    }
+
+    public long size() {
+        return size;
+    }
+
+    public void append(MemorySegment bytes) throws IOException {
+        write(size, bytes);
+    }
+
+    /// Replaces or adds bytes at a position that is at most `size`.
+    public void write(long position, MemorySegment bytes) throws IOException {
+        long end = position + bytes.byteSize();
+        if (file == null && end > MAX_HEAP_BYTES) moveToFile();
+        if (file != null) {
+            file.write(position, bytes);
+        } else {
+            if (end > heap.length) heap = Arrays.copyOf(heap, Math.clamp(2L * heap.length, (int) end, MAX_HEAP_BYTES));
+            MemorySegment.ofArray(heap).asSlice(position).copyFrom(bytes);
+        }
+        size = Math.max(size, end);
+    }
+
+    private void moveToFile() throws IOException {
+        disk.delete(NAME);
+        file = disk.create(NAME, 0);
+        disk.delete(NAME);
+        file.write(0, MemorySegment.ofArray(heap).asSlice(0, size));
+        heap = new byte[0];
+    }
+
+    /// All that was written. It stays valid after `close`, until the arena ends.
+    public MemorySegment bytes(Arena arena) throws IOException {
+        return file == null ? MemorySegment.ofArray(heap).asSlice(0, size) : file.map(size, arena);
+    }
+
+    /// Makes the spool empty. It can be used again.
+    @Override
+    public void close() throws IOException {
+        if (file != null) file.close();
+        file = null;
+        heap = new byte[0];
+        size = 0;
+    }
+}
