@@ -40,9 +40,14 @@ public final class TlsKeys {
     static final Key<ClientAuth> CLIENT_AUTH = key(
                     "tls-client-auth",
                     "none",
-                    "client certificates: none, optional or require",
+                    "client certificates on all client ports: none, optional or require",
                     text -> Keys.choice(ClientAuth.class, text))
             .alias("tls.server.need.client.auth");
+    static final Key<Optional<ClientAuth>> GRPC_CLIENT_AUTH = key(
+            "grpc-tls-client-auth",
+            "",
+            "the same for the gRPC port alone, which none exempts; default: as tls-client-auth",
+            text -> text.isBlank() ? Optional.empty() : Optional.of(Keys.choice(ClientAuth.class, text)));
     static final Key<ClientAuth> HTTP_CLIENT_AUTH = key(
             "http-tls-client-auth",
             "none",
@@ -66,7 +71,9 @@ public final class TlsKeys {
         var files = certificate.map(file ->
                 new CertificateFiles(file, key.orElseThrow(), values.get(KEY_PASSWORD_FILE), values.get(TRUST)));
         var clients = values.get(CLIENTS).orElse(files.isPresent() ? TlsMode.PERMISSIVE : TlsMode.DISABLED);
-        var asked = new TlsSettings.Asked(values.get(CLIENT_AUTH), values.get(HTTP_CLIENT_AUTH));
+        var clientAuth = values.get(CLIENT_AUTH);
+        var asked = new TlsSettings.Asked(
+                clientAuth, values.get(GRPC_CLIENT_AUTH).orElse(clientAuth), values.get(HTTP_CLIENT_AUTH));
         return new TlsSettings(clients, values.get(MEMBERS).orElse(clients), values.get(HTTP), asked, files);
     }
 

@@ -13,7 +13,6 @@ import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.tls.NodeTls;
-import io.trijet.runtime.tls.TlsMode;
 import io.trijet.session.MessagingService;
 import io.trijet.shard.config.Limit;
 import java.io.IOException;
@@ -87,7 +86,7 @@ final class GrpcEntrance {
                 node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION));
         var names = new ArrayList<>(List.of(host, "localhost", "127.0.0.1"));
         node.publicAddress().ifPresent(one -> names.add(one.host()));
-        var secured = new GrpcTls(tls, names, config.tls().clients() != TlsMode.ENFORCING);
+        var secured = new GrpcTls(tls, names);
         var calls = new MessagingService(broker.parts(), isReady);
         var opened = new GrpcPort(loops, calls, secured, limits, new SystemClock(), meter);
         broker.parts()

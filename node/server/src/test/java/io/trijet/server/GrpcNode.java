@@ -87,6 +87,10 @@ final class GrpcNode implements AutoCloseable {
         }
     }
 
+    Address grpcAddress() {
+        return grpc;
+    }
+
     Address brokerAddress() {
         return broker;
     }

@@ -13,6 +13,8 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.trijet.runtime.certificate.SelfSignedCertificate;
 import io.trijet.runtime.tls.NodeCertificate;
 import io.trijet.runtime.tls.NodeTls;
+import io.trijet.runtime.tls.TlsMode;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -26,7 +28,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// TLS for the gRPC port, with the node's certificate or else a self-signed one. Most clients require TLS and accept
-/// any certificate. Any thread.
+/// any certificate. `ClientPortTls` decides what clients must present. Any thread.
 ///
 /// The first client may connect because another node has died, and its request times out after 3 s. Loading and warming
 /// up the handshake code takes seconds, so `prepare` does that in advance.
@@ -36,7 +38,6 @@ public final class GrpcTls {
 
     private final NodeTls tls;
     private final List<String> hosts;
-    private final boolean mayBePlain;
 
     /// The certificate of `context`; empty for the node's own.
     private Optional<NodeCertificate> used = Optional.empty();
@@ -44,10 +45,9 @@ public final class GrpcTls {
     private @Nullable CompletableFuture<SslContext> context;
 
     /// `hosts` are the names under which clients reach the node.
-    public GrpcTls(NodeTls tls, List<String> hosts, boolean mayBePlain) {
+    public GrpcTls(NodeTls tls, List<String> hosts) {
         this.tls = tls;
         this.hosts = List.copyOf(hosts);
-        this.mayBePlain = mayBePlain;
     }
 
     /// The JDK ends a handshake whose server name is no host name, and the Go client sends its whole list of addresses
@@ -56,8 +56,8 @@ public final class GrpcTls {
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
     }
 
-    boolean mayBePlain() {
-        return mayBePlain;
+    TlsMode mode() {
+        return tls.grpc().mode();
     }
 
     /// For the long steps of handshakes.
@@ -86,21 +86,19 @@ public final class GrpcTls {
 
     private SslContext build(Optional<NodeCertificate> configured) {
         try {
-            if (configured.isPresent())
-                return forHttp2(SslContextBuilder.forServer(
-                        configured.get().key(), configured.get().chain()));
-            var made = SelfSignedCertificate.of(hosts.getFirst(), hosts, Instant.now(), VALIDITY);
-            return forHttp2(SslContextBuilder.forServer(made.key(), made.certificate()));
-        } catch (GeneralSecurityException | SSLException e) {
+            return forHttp2(tls.grpc().server(configured.isPresent() ? configured.get() : selfSigned()));
+        } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("the certificate cannot be used for gRPC: " + e.getMessage(), e);
         }
     }
 
-    /// Nobody's certificate is checked here, and a trust manager that says so spares reading the JDK's issuers.
+    private NodeCertificate selfSigned() throws GeneralSecurityException {
+        var made = SelfSignedCertificate.of(hosts.getFirst(), hosts, Instant.now(), VALIDITY);
+        return new NodeCertificate(made.key(), List.of(made.certificate()), List.of());
+    }
+
     private static SslContext forHttp2(SslContextBuilder builder) throws SSLException {
-        return builder.sslProvider(SslProvider.JDK)
-                .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+        return builder.ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .applicationProtocolConfig(new ApplicationProtocolConfig(
                         ApplicationProtocolConfig.Protocol.ALPN,
                         ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
@@ -111,9 +109,14 @@ public final class GrpcTls {
 
     private static void rehearse(SslContext context) {
         try {
-            var client = forHttp2(SslContextBuilder.forClient().endpointIdentificationAlgorithm(null))
+            var client = forHttp2(SslContextBuilder.forClient()
+                            .sslProvider(SslProvider.JDK)
+                            .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                            .endpointIdentificationAlgorithm(null))
                     .newEngine(UnpooledByteBufAllocator.DEFAULT);
             var server = context.newEngine(UnpooledByteBufAllocator.DEFAULT);
+            // For this engine only: the client in memory has no certificate.
+            server.setNeedClientAuth(false);
             for (int flight = 0; flight < MAX_FLIGHTS; flight++) {
                 pass(client, server);
                 pass(server, client);

@@ -2,13 +2,19 @@
 package io.trijet.entrance.grpc;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.trijet.entrance.remoting.ProxyHeader;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.tls.TlsMode;
 import io.trijet.session.call.GrpcClientConnection;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,10 +61,22 @@ final class SharedPortTls extends ByteToMessageDecoder {
         if (isDecided) return;
         isDecided = true;
         if (in.getByte(in.readerIndex()) == GREETING) secure(ctx);
-        else if (tls.mayBePlain()) makeWay(ctx, false);
-        else {
-            var _ = ctx.close();
+        else plain(ctx);
+    }
+
+    private void plain(ChannelHandlerContext ctx) {
+        if (tls.mode() == TlsMode.ENFORCING) {
+            reject(ctx.channel(), ServerMetric.CLIENT_PLAIN_REFUSED, "this port requires TLS: enable it in the client");
+            return;
         }
+        if (tls.mode() == TlsMode.PERMISSIVE) loop.meter().add(ServerMetric.CLIENT_PLAIN_ACCEPTED, 1);
+        makeWay(ctx, false);
+    }
+
+    private void reject(Channel channel, ServerMetric metric, String why) {
+        loop.meter().add(metric, 1);
+        loop.rejections().rejected("gRPC connection closed", ProxyHeader.clientOf(channel), why);
+        var _ = channel.close();
     }
 
     /// The client waits if the certificate is not ready yet.
@@ -73,11 +91,20 @@ final class SharedPortTls extends ByteToMessageDecoder {
                                 var _ = ctx.close();
                                 return;
                             }
-                            ctx.pipeline().addLast(context.newHandler(ctx.alloc(), tls.handshakes()));
+                            ctx.pipeline().addLast(handler(context, ctx.channel()));
                             makeWay(ctx, true);
                             ctx.channel().config().setAutoRead(true);
                         },
                         ctx.executor());
+    }
+
+    private SslHandler handler(SslContext context, Channel channel) {
+        var handler = context.newHandler(channel.alloc(), tls.handshakes());
+        handler.handshakeFuture().addListener(done -> {
+            if (done.cause() instanceof SSLException failure)
+                reject(channel, ServerMetric.CLIENT_TLS_FAILED, "TLS handshake failed: " + failure.getMessage());
+        });
+        return handler;
     }
 
     /// What was read goes to the handlers that take over.

@@ -360,12 +360,18 @@ final class GrpcPortTest {
     }
 
     @Test
+    void a_port_without_a_certificate_serves_tls_with_a_self_signed_one() throws Exception {
+        assertThat(heartbeat(rig.connectSecurely())).isEqualTo(Code.OK);
+    }
+
+    @Test
     void a_port_that_enforces_tls_serves_tls_and_no_plain_text() throws Exception {
         try (var enforcing = new TransportRig(IDLE, false, this::open)) {
             enforcing.tls.prepare().get();
 
             assertThat(heartbeat(enforcing.connectSecurely())).isEqualTo(Code.OK);
             assertThatThrownBy(() -> heartbeat(enforcing.connect())).hasMessageContaining("UNAVAILABLE");
+            assertThat(enforcing.meter.count(ServerMetric.CLIENT_PLAIN_REFUSED)).isPositive();
         }
     }
 }

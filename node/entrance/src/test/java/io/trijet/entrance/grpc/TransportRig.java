@@ -16,6 +16,8 @@ import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.runtime.tls.NodeTls;
 import io.trijet.runtime.tls.PortTls;
+import io.trijet.runtime.tls.TestCertificates;
+import io.trijet.runtime.tls.TlsMode;
 import io.trijet.runtime.tls.TlsSettings;
 import io.trijet.session.call.CallService;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -56,9 +59,17 @@ final class TransportRig implements Clock, AutoCloseable {
                 Duration.ofSeconds(60),
                 OUTBOUND_BYTES,
                 List.of());
-        var nodeTls = NodeTls.open(TlsSettings.OFF, meter);
+        var settings = mayBePlain
+                ? TlsSettings.OFF
+                : new TlsSettings(
+                        TlsMode.ENFORCING,
+                        TlsMode.DISABLED,
+                        false,
+                        TlsSettings.Asked.NOBODY,
+                        Optional.of(TestCertificates.NODE));
+        var nodeTls = NodeTls.open(settings, meter);
         closers.add(nodeTls::close);
-        tls = new GrpcTls(nodeTls, List.of("localhost"), mayBePlain);
+        tls = new GrpcTls(nodeTls, List.of("localhost"));
         port = new GrpcPort(loops, service, tls, new GrpcLimits(limits, 2 * MIB, CALLS, CALLS), this, meter);
         var listener = new Listener(
                 loops, limits, () -> 10_000, PortTls.OFF, (_, _) -> {}, this, meter, MemoryBudget.standard());

@@ -52,7 +52,7 @@ final class ClientTlsTest {
                 mode,
                 TlsMode.DISABLED,
                 false,
-                new TlsSettings.Asked(clientAuth, ClientAuth.NONE),
+                new TlsSettings.Asked(clientAuth, clientAuth, ClientAuth.NONE),
                 Optional.of(TestCertificates.NODE));
         var tls = NodeTls.open(settings, meter);
         open.add(tls);

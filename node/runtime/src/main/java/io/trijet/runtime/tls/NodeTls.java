@@ -68,6 +68,10 @@ public final class NodeTls implements AutoCloseable {
         return new PortTls(settings.clients(), () -> known().clients(), () -> known().dialling(), handshakes);
     }
 
+    public ClientPortTls grpc() {
+        return new ClientPortTls(settings.clients(), settings.asked().grpc());
+    }
+
     public PortTls members() {
         return new PortTls(settings.members(), () -> known().accepting(), () -> known().dialling(), handshakes);
     }
@@ -146,7 +150,9 @@ public final class NodeTls implements AutoCloseable {
 
     private void take(CertificateFiles files) throws IOException {
         fingerprint = files.fingerprint();
-        contexts = TlsContexts.of(files.read(), settings.asked().clients());
+        contexts = TlsContexts.of(
+                files.read(),
+                new ClientPortTls(settings.clients(), settings.asked().clients()));
         rejection = Optional.empty();
         var certificate = known().credentials().certificate();
         set(ServerMetric.TLS_CERTIFICATE_EXPIRY, certificate.getNotAfter().toInstant());

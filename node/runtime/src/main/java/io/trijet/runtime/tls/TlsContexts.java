@@ -2,7 +2,6 @@
 package io.trijet.runtime.tls;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -12,41 +11,35 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
-/// TLS contexts built from one certificate: for clients, and for both sides of connections between members.
+/// TLS contexts built from one certificate: for remoting clients, and for both ends of members' connections.
 ///
 /// Members do not verify each other's certificates: both prove over the secured connection that they know the cluster's
 /// secret, and the proof is bound to that connection (`ChannelBinding`).
 record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext accepting, SslContext dialling) {
-    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
+
     /// `ChannelBinding` needs it, and all members have it.
     private static final List<String> NEWEST = List.of("TLSv1.3");
 
     /// Rejects a certificate with which no handshake succeeds, with an explanatory message.
-    static TlsContexts of(NodeCertificate credentials, ClientAuth clientAuth) throws IOException {
+    static TlsContexts of(NodeCertificate credentials, ClientPortTls remoting) throws IOException {
         try {
-            var clients = server(credentials, PROTOCOLS);
-            if (clientAuth != ClientAuth.NONE)
-                clients.trustManager(credentials.trust()).clientAuth(clientAuth);
+            var accepting = SslContextBuilder.forServer(credentials.keys())
+                    .sslProvider(SslProvider.JDK)
+                    .protocols(NEWEST)
+                    .build();
             var dialling = SslContextBuilder.forClient()
                     .sslProvider(SslProvider.JDK)
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)
                     .protocols(NEWEST)
                     .endpointIdentificationAlgorithm(null)
                     .build();
-            var contexts = new TlsContexts(
-                    credentials, clients.build(), server(credentials, NEWEST).build(), dialling);
+            var contexts =
+                    new TlsContexts(credentials, remoting.server(credentials).build(), accepting, dialling);
             contexts.rehearse();
             return contexts;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("the certificate cannot be used: " + e.getMessage(), e);
         }
-    }
-
-    private static SslContextBuilder server(NodeCertificate credentials, List<String> protocols)
-            throws GeneralSecurityException, IOException {
-        return SslContextBuilder.forServer(credentials.keys())
-                .sslProvider(SslProvider.JDK)
-                .protocols(protocols);
     }
 
     /// A connection in memory. It finds a key that is not the certificate's, and loads the classes that the first

@@ -11,12 +11,13 @@ public record TlsSettings(
     public static final TlsSettings OFF =
             new TlsSettings(TlsMode.DISABLED, TlsMode.DISABLED, false, Asked.NOBODY, Optional.empty());
 
-    /// Callers that are asked for a certificate. Probes and monitoring call over HTTP and rarely have one.
-    public record Asked(ClientAuth clients, ClientAuth http) {
-        public static final Asked NOBODY = new Asked(ClientAuth.NONE, ClientAuth.NONE);
+    /// Callers that are asked for a certificate. Probes and monitoring call over HTTP and rarely have one. Some
+    /// gRPC clients cannot present one.
+    public record Asked(ClientAuth clients, ClientAuth grpc, ClientAuth http) {
+        public static final Asked NOBODY = new Asked(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.NONE);
 
         private boolean isAnybody() {
-            return clients != ClientAuth.NONE || http != ClientAuth.NONE;
+            return clients != ClientAuth.NONE || grpc != ClientAuth.NONE || http != ClientAuth.NONE;
         }
     }
 
@@ -27,7 +28,8 @@ public record TlsSettings(
                     "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' creates both)");
         boolean hasTrust = files.flatMap(CertificateFiles::trust).isPresent();
         if (asked.isAnybody() && !hasTrust)
-            throw new IllegalArgumentException("tls-client-auth and http-tls-client-auth need tls-trust:"
-                    + " the CA certificates that may issue client certificates");
+            throw new IllegalArgumentException(
+                    "tls-client-auth, grpc-tls-client-auth and http-tls-client-auth need tls-trust:"
+                            + " the CA certificates that may issue client certificates");
     }
 }

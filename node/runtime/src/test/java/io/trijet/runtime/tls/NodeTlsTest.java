@@ -96,7 +96,7 @@ final class NodeTlsTest {
                         TlsMode.ENFORCING,
                         TlsMode.DISABLED,
                         false,
-                        new TlsSettings.Asked(ClientAuth.NONE, ClientAuth.REQUIRE),
+                        new TlsSettings.Asked(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.REQUIRE),
                         Optional.of(untrusting)))
                 .hasMessageContaining("tls-trust");
     }

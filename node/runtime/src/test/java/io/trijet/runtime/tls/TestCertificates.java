@@ -52,7 +52,12 @@ public final class TestCertificates {
 
     /// The same, and it shows the node's certificate if it is asked for one.
     public static SSLContext clientWithCertificate() throws Exception {
-        var credentials = NODE.read();
+        return clientShowing(NODE);
+    }
+
+    /// A client with the certificate and the trusted issuers of these files.
+    public static SSLContext clientShowing(CertificateFiles files) throws Exception {
+        var credentials = files.read();
         var context = SSLContext.getInstance("TLS");
         context.init(credentials.keys().getKeyManagers(), credentials.trust().getTrustManagers(), null);
         return context;
