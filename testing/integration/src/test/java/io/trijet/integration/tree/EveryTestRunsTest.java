@@ -14,13 +14,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every test belongs to `./trijet test` or to `./trijet test --long`. The first runs all classes that are named as
-/// tests
-/// and have no tag, the second those with the tag `long`.
+/// tests and lack the tag `long`, the second those that have it.
 final class EveryTestRunsTest {
     private static final Pattern HAS_TESTS =
             Pattern.compile("(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
-    private static final Pattern OTHER_TAG =
-            Pattern.compile("@(?:[\\w.]+\\.)?Tags?\\((?<!^ {0,8}@Tag\\()|@Tag\\((?!\"long\"\\))", Pattern.MULTILINE);
+    private static final Pattern OTHER_TAG = Pattern.compile(
+            "@(?:[\\w.]+\\.)?Tags?\\((?<!^ {0,8}@Tag\\()|@Tag\\((?!\"(long|limit:[a-z-]+)\"\\))", Pattern.MULTILINE);
 
     private static String read(String file) {
         return SourceTree.read(SourceTree.root().resolve(file));
@@ -45,7 +44,7 @@ final class EveryTestRunsTest {
     }
 
     @Test
-    void the_only_tag_is_long_and_it_begins_its_line() {
+    void a_tag_is_long_or_names_a_limit_and_begins_its_line() {
         assertThat(SourceTree.tests())
                 .filteredOn(source -> !source.path().endsWith("EveryTestRunsTest.java")
                         && OTHER_TAG.matcher(source.text()).find())
