@@ -41,9 +41,10 @@ public record Push(int code, boolean isOneWay, Fields fields, MemorySegment body
                 Response.NO_BODY);
     }
 
-    /// A tool's request (307, 309), relayed to the client that it concerns.
+    /// A tool's request (307, 309), relayed to the client that it concerns. The tool's signature is removed, because
+    /// the client could replay it.
     public static Push relay(Command request, Fields fields, MemorySegment body) {
-        return new Push(request.code(), false, fields, body);
+        return new Push(request.code(), false, RequestSignature.unsigned(fields), body);
     }
 
     /// 326: the reply to a request message that this client sent (request/reply messages), stored or not.

@@ -60,6 +60,15 @@ public final class RequestSignature {
                 .build());
     }
 
+    /// The fields without the user and its signature.
+    static Fields unsigned(Fields signed) {
+        var rest = Fields.builder();
+        signed.forEach((name, value) -> {
+            if (!name.equals(ACCESS_KEY) && !name.equals(SIGNATURE)) rest.add(name, value);
+        });
+        return rest.build();
+    }
+
     /// In Base64.
     private byte[] of(Frame request) {
         var mac = copy();

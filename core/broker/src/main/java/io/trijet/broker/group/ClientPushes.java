@@ -9,13 +9,20 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.RequiredAccess;
+import io.trijet.shard.client.Client;
+import io.trijet.shard.client.ClientRegistry;
 import io.trijet.shard.client.SessionConnection;
+import io.trijet.shard.request.Exchange;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Sends requests to clients over their own connections and receives the responses.
+/// Sends requests to clients over their own connections and receives the responses. A request goes only to a
+/// `Recipient`, so none can bypass `PushPermissions`.
 ///
 /// Owned by the shard's lane. The callback is called once: with the response, or with empty on a timeout.
 public final class ClientPushes {
@@ -27,27 +34,80 @@ public final class ClientPushes {
     static final Response LATE =
             Response.reject(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
 
+    /// A registered client that may get one particular push.
+    static final class Recipient {
+        private final Connection connection;
+        private final Client client;
+
+        private Recipient(Connection connection, Client client) {
+            this.connection = connection;
+            this.client = client;
+        }
+
+        Connection connection() {
+            return connection;
+        }
+
+        Client client() {
+            return client;
+        }
+    }
+
     private record PendingPush(Connection connection, Lane.Timer timer, Consumer<Optional<Response>> whenKnown) {}
 
     private final Clock clock;
     private final Lane lane;
+    private final ClientRegistry registry;
+    private final PushPermissions permissions;
     private final Map<Integer, PendingPush> waiting = new HashMap<>();
     private int lastOpaque;
 
-    public ClientPushes(Clock clock, Lane lane) {
+    public ClientPushes(Clock clock, Lane lane, ClientRegistry registry, PushPermissions permissions) {
         this.clock = clock;
         this.lane = lane;
+        this.registry = registry;
+        this.permissions = permissions;
+    }
+
+    PushPermissions permissions() {
+        return permissions;
+    }
+
+    /// Those of the registered connections that have the permissions.
+    List<Recipient> permitted(List<Connection> registered, List<RequiredAccess> needed) {
+        return registered.stream()
+                .map(connection -> new Recipient(connection, clientOf(connection)))
+                .filter(recipient -> permissions.permits(recipient.client, needed))
+                .toList();
+    }
+
+    /// The same for the connections of the one client that a request names. If none is left, that request is rejected.
+    List<Recipient> permittedOrReject(List<Connection> registered, List<RequiredAccess> needed, Exchange exchange) {
+        var permitted = permitted(registered, needed);
+        if (permitted.isEmpty()) {
+            var client = clientOf(registered.getFirst());
+            exchange.reject(
+                    ResponseCode.NO_PERMISSION,
+                    "the client '" + client.id() + "' may not receive this: "
+                            + permissions.rejection(client, needed).orElse("try again"));
+        }
+        return permitted;
+    }
+
+    private Client clientOf(Connection registered) {
+        return Objects.requireNonNull(registry.client(registered));
     }
 
     /// Sends a request without waiting for an answer.
-    void report(Connection connection, Push push) {
+    void report(Recipient recipient, Push push) {
         assert push.isOneWay() : "push " + push.code() + " expects a response";
-        connection.push(FrameCodec.encodePush(push, ++lastOpaque));
+        recipient.connection.push(FrameCodec.encodePush(push, ++lastOpaque));
     }
 
     /// Sends a request. The answer's bytes are valid only during `whenKnown`. False, with nothing sent, if too
     /// many requests wait.
-    boolean ask(Connection connection, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
+    boolean ask(Recipient recipient, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
+        var connection = recipient.connection;
         if (connection instanceof SessionConnection) {
             whenKnown.accept(Optional.of(Response.reject(
                     ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "this request is not relayed to version 5 clients")));

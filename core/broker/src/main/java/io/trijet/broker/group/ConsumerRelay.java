@@ -2,6 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.broker.group.ClientPushes.Recipient;
 import io.trijet.environment.Connection;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.AdminRequest;
@@ -9,6 +10,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
@@ -23,7 +25,9 @@ import io.trijet.shard.request.InternalConnection;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.route.RequestRouter;
 import java.lang.foreign.MemorySegment;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /// Relays a tool's request to one consumer, on whichever node it is connected: for its status, or to consume a message.
 ///
@@ -61,12 +65,16 @@ public final class ConsumerRelay implements Feature {
 
     private void runningInfo(AdminRequest.ConsumerRunningInfo request, Exchange exchange) {
         var arrived = exchange.request();
-        switch (consumer(request.group(), request.clientId())) {
-            case null -> askElsewhere(request.group(), request.clientId(), arrived, exchange);
-            case SessionConnection session -> sessions.runningInfo(session, request, exchange);
-            case Connection consumer ->
-                relay(consumer, Push.relay(arrived.command(), arrived.fields(), Response.NO_BODY), exchange);
+        var registered = connections(request.group(), request.clientId());
+        if (registered.isEmpty()) {
+            askElsewhere(request.group(), request.clientId(), arrived, exchange);
+            return;
         }
+        recipient(registered, PushPermissions.toJoin(request.group()), exchange).ifPresent(consumer -> {
+            if (consumer.connection() instanceof SessionConnection session)
+                sessions.runningInfo(session, request, exchange);
+            else relay(consumer, Push.relay(arrived.command(), arrived.fields(), Response.NO_BODY), exchange);
+        });
     }
 
     /// The node that is asked finds the message and checks the permission for it. If it forwards the request, the
@@ -93,12 +101,21 @@ public final class ConsumerRelay implements Feature {
 
     private void consume(AdminRequest.ConsumeDirectly request, MemorySegment message, Exchange exchange) {
         var clientId = request.clientId().orElse("");
-        switch (consumer(request.group(), clientId)) {
-            case null ->
-                askElsewhere(request.group(), clientId, exchange.request().withBody(message), exchange);
-            case SessionConnection session -> sessions.consume(session, message, exchange);
-            case Connection consumer -> relay(consumer, withMessage(exchange.request(), message), exchange);
+        var registered = connections(request.group(), clientId);
+        if (registered.isEmpty()) {
+            askElsewhere(request.group(), clientId, exchange.request().withBody(message), exchange);
+            return;
         }
+        recipient(registered, PushPermissions.toConsume(request.group(), message), exchange)
+                .ifPresent(consumer -> {
+                    if (consumer.connection() instanceof SessionConnection session)
+                        sessions.consume(session, message, exchange);
+                    else relay(consumer, withMessage(exchange.request(), message), exchange);
+                });
+    }
+
+    private Optional<Recipient> recipient(List<Connection> registered, List<RequiredAccess> needed, Exchange exchange) {
+        return pushes.permittedOrReject(registered, needed, exchange).stream().findFirst();
     }
 
     /// With the broker name that the message is of.
@@ -110,7 +127,7 @@ public final class ConsumerRelay implements Feature {
         return Push.relay(request.command(), fields.build(), message);
     }
 
-    private void relay(Connection consumer, Push push, Exchange exchange) {
+    private void relay(Recipient consumer, Push push, Exchange exchange) {
         if (!pushes.ask(consumer, push, TIMEOUT_NANOS, answer -> exchange.answer(answer.orElse(ClientPushes.LATE))))
             exchange.answer(ClientPushes.BUSY);
     }
@@ -140,12 +157,11 @@ public final class ConsumerRelay implements Feature {
         others.forwarder.ask(request.askedBy(catcher), context.number(), node);
     }
 
-    private @Nullable Connection consumer(String group, String clientId) {
+    private List<Connection> connections(String group, String clientId) {
         var registry = sessions.registry();
-        for (var connection : registry.consumersOf(group)) {
-            var client = registry.client(connection);
-            if (client != null && client.id().equals(clientId)) return connection;
-        }
-        return null;
+        return registry.consumersOf(group).stream()
+                .filter(each ->
+                        Objects.requireNonNull(registry.client(each)).id().equals(clientId))
+                .toList();
     }
 }

@@ -112,7 +112,7 @@ public final class HeartbeatHandler implements Feature {
                         .orElse(exchange.request().format().version()));
         var badName = NameRules.clientIdFault(client.id()).or(() -> firstBadName(client));
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, badName)) return;
-        register(heartbeat, client, exchange);
+        register(heartbeat, pushes.permissions().identified(client, exchange.request()), exchange);
     }
 
     private void register(Heartbeat heartbeat, Client said, Exchange exchange) {
@@ -212,8 +212,8 @@ public final class HeartbeatHandler implements Feature {
             // A client that is registered here and elsewhere is news once.
             if (!memberships.show(group, known)) continue;
             if (!groups.config(group).notifiesChanges()) continue;
-            for (var connection : registry.consumersOf(group)) {
-                if (sharesQueues(connection, group)) pushes.report(connection, Push.consumerIdsChanged(group));
+            for (var member : pushes.permitted(registry.consumersOf(group), PushPermissions.toJoin(group))) {
+                if (sharesQueues(member.connection(), group)) pushes.report(member, Push.consumerIdsChanged(group));
             }
         }
     }

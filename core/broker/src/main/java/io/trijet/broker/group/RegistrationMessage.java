@@ -8,6 +8,7 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.name.Language;
+import io.trijet.shard.access.Signer;
 import io.trijet.shard.client.Client;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /// Messages between nodes about their registered clients, as JSON: a client is encoded as its own heartbeat.
 ///
 /// `boot` identifies the sending process and `sequence` counts its updates; a node that detects a gap requests the full
-/// state.
+/// state. Earlier versions ignore a client's `user` and `secretId`, and do not send them.
 record RegistrationMessage(Kind kind, long boot, long sequence, int part, int parts, List<Entry> entries) {
     enum Kind {
         /// How far the sender has come.
@@ -83,6 +84,9 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
                 .put("language", client.language().name())
                 .put("version", client.version())
                 .put("heartbeat", heartbeat(client).toJson()));
+        entry.client
+                .flatMap(Client::signer)
+                .ifPresent(signer -> json.put("user", signer.user()).put("secretId", signer.secretId()));
         return json.build();
     }
 
@@ -96,12 +100,14 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
     }
 
     private static Entry fromJson(JsonObject json) {
+        var signer = json.get("user").map(_ -> new Signer(json.text("user", ""), json.integer("secretId", 0)));
         var client = json.get("heartbeat")
                 .map(heartbeat -> Client.of(
-                        Heartbeat.fromJson(heartbeat),
-                        Address.parse(json.requiredText("address")),
-                        Language.valueOf(json.requiredText("language")),
-                        json.integer("version", 0)));
+                                Heartbeat.fromJson(heartbeat),
+                                Address.parse(json.requiredText("address")),
+                                Language.valueOf(json.requiredText("language")),
+                                json.integer("version", 0))
+                        .signedBy(signer));
         return new Entry(json.requiredText("connection"), client);
     }
 }

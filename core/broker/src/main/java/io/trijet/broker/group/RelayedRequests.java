@@ -2,8 +2,8 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.broker.group.ClientPushes.Recipient;
 import io.trijet.environment.Clock;
-import io.trijet.environment.Connection;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Push;
@@ -17,6 +17,7 @@ import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.access.Signer;
 import io.trijet.shard.client.ClientRegistry;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -52,10 +53,13 @@ public final class RelayedRequests implements Feature {
 
     /// Asks every consumer of the group; those that do not answer in time are left out.
     private void status(AdminRequest.ConsumerStatusOf request, Exchange exchange) {
-        var consumers = registry.consumersOf(request.group()).stream()
-                .filter(connection -> request.clientAddress().isEmpty()
-                        || isCalled(connection, request.clientAddress().get()))
-                .toList();
+        var consumers =
+                pushes
+                        .permitted(registry.consumersOf(request.group()), PushPermissions.toJoin(request.group()))
+                        .stream()
+                        .filter(consumer -> request.clientAddress().isEmpty()
+                                || isCalled(consumer, request.clientAddress().get()))
+                        .toList();
         if (consumers.isEmpty()) {
             exchange.reject(
                     ResponseCode.CONSUMER_NOT_ONLINE, "no consumer of group " + request.group() + " is connected");
@@ -63,8 +67,7 @@ public final class RelayedRequests implements Feature {
         }
         var gathering = new Gathering(consumers.size(), exchange);
         for (var consumer : consumers) {
-            var client = registry.client(consumer);
-            var id = client == null ? consumer.remote().toString() : client.id();
+            var id = consumer.client().id();
             boolean asked = pushes.ask(
                     consumer,
                     Push.askConsumerStatus(request.topic(), request.group()),
@@ -75,10 +78,9 @@ public final class RelayedRequests implements Feature {
     }
 
     /// RocketMQ's tools put the client's id into the field of its address.
-    private boolean isCalled(Connection consumer, String idOrAddress) {
-        var client = registry.client(consumer);
-        return (client != null && client.id().equals(idOrAddress))
-                || consumer.remote().toString().equals(idOrAddress);
+    private static boolean isCalled(Recipient consumer, String idOrAddress) {
+        return consumer.client().id().equals(idOrAddress)
+                || consumer.connection().remote().toString().equals(idOrAddress);
     }
 
     /// Answers of several clients to one request, collected until all have come.
@@ -106,15 +108,30 @@ public final class RelayedRequests implements Feature {
         }
     }
 
-    /// The second half of a request/reply pair: it goes to the client that asked, by its id.
+    /// The second half of a request/reply pair: it goes to the client that asked, by its id. Clients choose their
+    /// own ids, so nobody gets the reply while several users claim that id.
     private void reply(Request.SendReply request, Exchange exchange) {
         var message = request.message();
         var clientId = message.properties().get(PropertyNames.REPLY_TO_CLIENT).orElse("");
-        var requester = registry.connectionOf(clientId);
-        if (requester == null) {
+        var registered = registry.connectionsOf(clientId);
+        if (registered.isEmpty()) {
             exchange.reject(ResponseCode.SYSTEM_ERROR, "the requesting client '" + clientId + "' is not connected");
             return;
         }
+        var permitted = pushes.permittedOrReject(registered, PushPermissions.toGetReply(), exchange);
+        long userCount = permitted.stream()
+                .map(each -> each.client().signer().map(Signer::user))
+                .distinct()
+                .count();
+        if (userCount > 1)
+            exchange.reject(
+                    ResponseCode.NO_PERMISSION,
+                    userCount + " users have a client '" + clientId + "': give each client its own instanceName");
+        else if (userCount == 1) reply(message, permitted.getFirst(), exchange);
+    }
+
+    private void reply(Request.Send message, Recipient requester, Exchange exchange) {
+        var clientId = requester.client().id();
         var push = Push.reply(message, WireHost.of(exchange.connection().remote()), storeHost, clock.wallMillis());
         boolean asked = pushes.ask(requester, push, CLIENT_NANOS, answer -> {
             if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) exchange.answer(replied(message));

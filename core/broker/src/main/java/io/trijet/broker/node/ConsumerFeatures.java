@@ -15,6 +15,7 @@ import io.trijet.broker.group.GroupStarts;
 import io.trijet.broker.group.HeartbeatHandler;
 import io.trijet.broker.group.OffsetHandler;
 import io.trijet.broker.group.ProducerChecks;
+import io.trijet.broker.group.PushPermissions;
 import io.trijet.broker.group.RegistrationBarrier;
 import io.trijet.broker.group.RegistrationExchange;
 import io.trijet.broker.group.RelayedRequests;
@@ -90,7 +91,11 @@ final class ConsumerFeatures {
         var far = new RemoteClients();
         var known = new ClusterClients(registry, far);
         var others = new RegistrationExchange(context, node.detector(), memberships, registry, far);
-        var pushes = new ClientPushes(context.clock(), context.lane());
+        var pushes = new ClientPushes(
+                context.clock(),
+                context.lane(),
+                registry,
+                new PushPermissions(node.cluster().access()));
         return List.of(
                 others,
                 new HeartbeatHandler(

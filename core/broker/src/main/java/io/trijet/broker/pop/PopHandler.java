@@ -97,9 +97,12 @@ public final class PopHandler implements Feature {
         parts.gauges().set(BrokerMetric.POPPED_INVISIBLE, context.number(), count);
     }
 
-    /// Sends the waiting pops on to the leader.
+    /// Sends the waiting pops on to the leader, which takes them for newly admitted.
     private void sendOn() {
-        for (var pop : waiting.takeAll()) pop.exchange().askAgain();
+        for (var pop : waiting.takeAll()) {
+            var exchange = pop.exchange();
+            access.revoked(pop.access(), exchange.request()).ifPresentOrElse(exchange::answer, exchange::askAgain);
+        }
     }
 
     private static Request.Pop popOf(Request.Notification wait) {

@@ -4,16 +4,15 @@ package io.trijet.broker.transaction;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Passes half messages that need a check-back from the lanes of all shards to the first shard's lane, which tracks the
 /// clients. Thread-safe.
 public final class ProducerCheckRelay {
     private final Lane lane;
     private volatile Consumer<StoredMessage> listener = _ -> {};
-    private volatile Set<String> connectedGroups = Set.of();
-    private volatile Set<String> connectedIds = Set.of();
+    private volatile Predicate<StoredMessage> isAnswerable = _ -> false;
 
     public ProducerCheckRelay(Lane lane) {
         this.lane = lane;
@@ -24,18 +23,14 @@ public final class ProducerCheckRelay {
         listener = newListener;
     }
 
-    /// Publishes the producer groups that have a member at any node, and the client ids of those members. The sets are
-    /// not changed afterwards.
-    public void connected(Set<String> groups, Set<String> ids) {
-        connectedGroups = groups;
-        connectedIds = ids;
+    /// Publishes the thread-safe test that `hasProducer` applies.
+    public void connected(Predicate<StoredMessage> test) {
+        isAnswerable = test;
     }
 
-    /// Whether a producer that can answer for the half message was connected a moment ago. For a version 5 client that
-    /// is only known of its sender: its group is all producers of its topic, and the others may have no checker.
+    /// Whether a producer that can and may answer for the half message was connected a moment ago.
     boolean hasProducer(StoredMessage half) {
-        var sender = half.properties().get(PropertyNames.SENDER);
-        return connectedGroups.contains(groupOf(half)) && (sender.isEmpty() || connectedIds.contains(sender.get()));
+        return isAnswerable.test(half);
     }
 
     public static String groupOf(StoredMessage half) {

@@ -194,6 +194,22 @@ public final class AccessControl {
         return why;
     }
 
+    /// Who signed a request that this node admitted; empty unless it is enforcing.
+    public Optional<Signer> signer(ArrivedRequest request) {
+        if (!isEnforcing()) return Optional.empty();
+        var user = Optional.ofNullable(request.user()).map(table()::user);
+        return Optional.of(user.map(known -> signatures.signer(known, request)).orElse(Signer.NOBODY));
+    }
+
+    /// Why a further request of this signer would be denied now.
+    public Optional<String> rejection(Signer signer, List<RequiredAccess> needed, Address remote) {
+        if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
+        var users = table();
+        var user = users.user(signer.user());
+        if (user != null && signer.isValidFor(user)) return rejection(users, user, needed, remote.host());
+        return Optional.of("the credentials of User:" + signer.user() + " were revoked.");
+    }
+
     /// Whether an answer says that the sender may not do it, and not that nobody may.
     public static boolean isDenial(Result result) {
         return result instanceof Response answer

@@ -3,6 +3,9 @@ package io.trijet.shard.access;
 
 import io.trijet.protocol.RequestSignature;
 import io.trijet.shard.config.UserSecrets;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.Principal;
+import io.trijet.shard.request.RequestFrames;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.User;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +42,19 @@ final class Signatures {
         var found = newest.isPresent() ? newest : opened.former.filter(isRight);
         if (found.isPresent()) uses.used(user, newest.isEmpty());
         return found;
+    }
+
+    /// Which of the user's secrets signed the request, if any.
+    Signer signer(User user, ArrivedRequest request) {
+        var proof = request.principal().flatMap(Principal::proof);
+        Predicate<RequestSignature> isRight =
+                key -> proof.isPresent() ? key.isOn(proof.get()) : key.isOn(RequestFrames.write(request));
+        var opened = opened(user);
+        if (opened.newest.filter(isRight).isPresent()) return Signer.of(user, user.sealedSecret());
+        return opened.former
+                .filter(isRight)
+                .map(_ -> Signer.of(user, user.rotation().orElseThrow().formerSealed()))
+                .orElse(Signer.NOBODY);
     }
 
     /// Whether this is a secret of the user. Takes the same time wherever it differs.

@@ -6,22 +6,26 @@ import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.name.Language;
+import io.trijet.shard.access.Signer;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// One registered client, as its latest heartbeat described it: its producer groups, and its membership in each
-/// consumer group, by group name. Every heartbeat carries the full state.
+/// consumer group, by group name. Every heartbeat carries the full state. It has a `signer` if its node enforces
+/// authentication and reports who signed that heartbeat.
 public record Client(
         String id,
         Address address,
         Language language,
         int version,
         SortedSet<String> producerGroups,
-        SortedMap<String, ConsumerRegistration> memberships) {
+        SortedMap<String, ConsumerRegistration> memberships,
+        Optional<Signer> signer) {
     private static final int BYTES_OF_A_RECORD = 100;
     private static final int BYTES_OF_AN_ENTRY = 50;
 
@@ -37,13 +41,18 @@ public record Client(
             memberships.put(consumer.group(), sorted(consumer));
         }
         var producerGroups = new TreeSet<>(heartbeat.producerGroups());
-        return new Client(heartbeat.clientId(), address, language, version, producerGroups, memberships);
+        return new Client(
+                heartbeat.clientId(), address, language, version, producerGroups, memberships, Optional.empty());
+    }
+
+    public Client signedBy(Optional<Signer> other) {
+        return new Client(id, address, language, version, producerGroups, memberships, other);
     }
 
     Client withoutProducerGroup(String group) {
         var others = new TreeSet<>(producerGroups);
         others.remove(group);
-        return new Client(id, address, language, version, others, memberships);
+        return new Client(id, address, language, version, others, memberships, signer);
     }
 
     public Client withoutMembership(String group) {
@@ -53,12 +62,14 @@ public record Client(
     }
 
     Client withMemberships(SortedMap<String, ConsumerRegistration> others) {
-        return new Client(id, address, language, version, producerGroups, others);
+        return new Client(id, address, language, version, producerGroups, others, signer);
     }
 
     /// About what it takes in memory.
     long roughBytes() {
-        long bytes = BYTES_OF_A_RECORD + bytes(id);
+        long bytes = BYTES_OF_A_RECORD
+                + bytes(id)
+                + signer.map(known -> bytes(known.user())).orElse(0L);
         for (var group : producerGroups) bytes += bytes(group);
         for (var membership : memberships.values()) {
             bytes += BYTES_OF_A_RECORD + bytes(membership.group());

@@ -182,12 +182,12 @@ public final class ClientRegistry {
         return Collections.unmodifiableSet(entries.keySet());
     }
 
-    /// A connection of the client with this id, or null. Looks through all.
-    public @Nullable Connection connectionOf(String clientId) {
-        for (var entry : entries.entrySet()) {
-            if (entry.getValue().client.id().equals(clientId)) return entry.getKey();
-        }
-        return null;
+    /// The connections of the clients with this id, in the order they came. Looks through all.
+    public List<Connection> connectionsOf(String clientId) {
+        return entries.entrySet().stream()
+                .filter(entry -> entry.getValue().client.id().equals(clientId))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public @Nullable Client client(Connection connection) {

@@ -14,8 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Clients registered on other nodes, by node and by the name of their connection there.
@@ -63,20 +62,9 @@ public final class RemoteClients {
         return Collections.unmodifiableSet(producers.keySet());
     }
 
-    /// The client ids of their members, some more than once.
-    public Stream<String> producerIds() {
-        return producers.values().stream()
-                .flatMap(places -> places.values().stream())
-                .map(Client::id);
-    }
-
-    /// The nodes at which producers of the group with such a client id are connected.
-    public List<NodeId> nodesOfProducers(String group, Predicate<String> isMeant) {
-        return producers.getOrDefault(group, Map.of()).entrySet().stream()
-                .filter(each -> isMeant.test(each.getValue().id()))
-                .map(each -> each.getKey().node())
-                .distinct()
-                .toList();
+    /// The members of a producer group, once for each of their connections.
+    public void forEachProducer(String group, BiConsumer<NodeId, Client> action) {
+        producers.getOrDefault(group, Map.of()).forEach((place, client) -> action.accept(place.node(), client));
     }
 
     /// A node at which this consumer of the group is connected.

@@ -106,7 +106,8 @@ public final class MessageFinder {
         return mine ? archived(MessageWriter.position(request.physicalOffset())) : Optional.empty();
     }
 
-    private static String realTopic(MemorySegment message) {
+    /// The topic whose permissions apply to a stored message.
+    public static String realTopic(MemorySegment message) {
         var topic = MessageCodec.topic(message, 0);
         if (!Names.isForbiddenForProducers(topic)) return topic;
         return MessageCodec.properties(message, 0).get(PropertyNames.REAL_TOPIC).orElse(topic);
