@@ -73,13 +73,16 @@ record OverloadReport(String command, List<Series> loads, BenchReport.Machine ma
             Row.ifKnown("  normal is up to, ms", step -> step.recovery().map(OverloadStep.Recovery::normalMillis))
                     .inOpenLoop());
 
-    /// One line, to show progress.
+    /// The main figures in one line, to show progress.
     static String summary(OverloadStep step) {
         var missed = step.aims().entrySet().stream()
                 .filter(aim -> aim.getValue() == OverloadStep.Aim.MISSED)
                 .map(Map.Entry::getKey)
                 .toList();
-        return whole(offeredPerSecond(step)) + " offered/s, " + whole(step.usefulPerSecond()) + " useful/s"
+        return whole(offeredPerSecond(step)) + " offered/s, " + whole(step.usefulPerSecond()) + " useful/s, "
+                + whole(step.usage().storedPerSecond()) + " stored/s, "
+                + whole(step.sends().busy()) + " busy, " + whole(step.sends().timedOut()) + " timed out, "
+                + whole(step.sends().failed()) + " failed; polite p50/p99/max " + latencies(step.polite()) + " ms"
                 + (missed.isEmpty() ? "" : "; aims missed: " + String.join(", ", missed));
     }
 
