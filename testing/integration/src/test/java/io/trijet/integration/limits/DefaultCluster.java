@@ -43,8 +43,11 @@ final class DefaultCluster implements AutoCloseable {
     }
 
     /// For a test that needs other keys, such as `loops`.
+    ///
+    /// The nodes share their processors with the load, so the loaded one could transfer its leadership as a slow
+    /// node. That is turned off, so each new term is an unplanned election.
     static DefaultCluster start(ClusterSetup setup) throws Exception {
-        var nodes = setup.start();
+        var nodes = setup.with("yield-when-slow", "false").start();
         try {
             return new DefaultCluster(nodes);
         } catch (Exception | AssertionError e) {
