@@ -71,6 +71,13 @@ quieten() {
 
 names_collector() { [[ " $1 " =~ \ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC\  ]]; }
 
+# The option that allows twice the heap of these options as direct memory; nothing if they name no heap. The node's
+# budget for network buffers relies on it.
+direct_memory_for() {
+  [[ ! $1 =~ .*(-Xmx|-XX:MaxHeapSize=)([1-9][0-9]*)([kKmMgG]?) ]] ||
+    printf '%s' "-XX:MaxDirectMemorySize=$((2 * BASH_REMATCH[2]))${BASH_REMATCH[3]} "
+}
+
 # Puts all that the environment says about a node's JVM into TRIJET_NODE_OPTIONS, where whoever starts a node reads it.
 choose_node_options() {
   local options=${TRIJET_NODE_OPTIONS:-} heap=${TRIJET_NODE_HEAP:-}
@@ -83,7 +90,8 @@ choose_node_options() {
     fi
     options="$options -Xmx$heap"
   fi
-  export TRIJET_NODE_OPTIONS=$options
+  export TRIJET_NODE_OPTIONS
+  TRIJET_NODE_OPTIONS=$(direct_memory_for "$options")$options
 }
 
 # The memory in MiB that this process may use: of the machine, or less if its container or service has a limit.
@@ -151,7 +159,7 @@ size_node() {
   local heap=${TRIJET_NODE_HEAP:-} options= mib
   if [ -z "$heap" ]; then
     heap=$(heap_for_node "$@")
-    options=-Xmx$heap
+    options=$(direct_memory_for "-Xmx$heap")-Xmx$heap
   fi
   case $heap in *[gG]) mib=$((${heap%?} * 1024)) ;; *[mM]) mib=${heap%?} ;; *) mib=$((${heap%?} / 1024)) ;; esac
   if ! names_collector "$TRIJET_NODE_OPTIONS" && [ "$mib" -ge 1024 ] && [ "$(machine_processors)" -ge 4 ]; then

@@ -204,7 +204,7 @@ write_arguments() {
     while IFS= read -r jar; do path=$path:$home/lib/$jar; done <"$list"
     printf '%s\n' "${path#:}" | replace "$program.classpath"
     case $program in
-      server) options=(-Xms32m -Xmx256m) ;;
+      server) options=(-Xms32m -Xmx256m -XX:MaxDirectMemorySize=512m) ;;
       lab) options=(-Xmx1g $quick "\"-Dtrijet.node.arguments=$home/lab-node.args\"" "\"-Dtrijet.harness.arguments=$home/harness.args\"") ;;
       harness) options=("\"-Dtrijet.node.arguments=$home/server.args\"" "\"-Dtrijet.checkout=$root\"") ;;
       fuzz) options=(-XX:TieredStopAtLevel=1) ;;

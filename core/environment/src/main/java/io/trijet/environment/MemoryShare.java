@@ -17,9 +17,10 @@ public enum MemoryShare {
     POLLS(2, Kind.POOLED),
     /// Other requests in progress, and their responses.
     REQUESTS(4, Kind.POOLED),
-    /// Network buffers of client connections. The JVM allows as much direct memory as heap; the rest of it is for
-    /// the logs and the member network.
-    NETWORK(60, Kind.OFF_HEAP);
+    /// Network buffers of client connections.
+    NETWORK(60, Kind.OFF_HEAP),
+    /// Network buffers of the connections between nodes.
+    MEMBERS(60, Kind.OFF_HEAP);
 
     /// Where a share's memory comes from.
     enum Kind {

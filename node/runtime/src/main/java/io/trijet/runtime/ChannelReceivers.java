@@ -19,12 +19,14 @@ final class ChannelReceivers {
     private final Map<String, Registered> receivers = new ConcurrentSkipListMap<>();
     private final Meter meter;
     private final long maxWaitingBytes;
+    private final MemberMemory memory;
 
     /// `waitingBytes`: of the copies on their way to a lane on another loop.
     private record Registered(Lane lane, Receiver receiver, AtomicLong waitingBytes) {}
 
     /// Messages for a lane are dropped while more than `maxWaitingBytes` wait for it.
-    ChannelReceivers(Meter meter, long maxWaitingBytes) {
+    ChannelReceivers(Meter meter, long maxWaitingBytes, MemberMemory memory) {
+        this.memory = memory;
         this.maxWaitingBytes = maxWaitingBytes;
         this.meter = meter;
     }
@@ -48,14 +50,17 @@ final class ChannelReceivers {
         meter.add(ServerMetric.MEMBER_BYTES_RECEIVED, message.message().byteSize());
         if (to.lane().isCurrent())
             EventLoops.deliver(to.lane(), () -> to.receiver().received(peer, message.message()));
-        else if (to.waitingBytes().get() > maxWaitingBytes) meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
+        else if (to.waitingBytes().get() > maxWaitingBytes
+                || !memory.mayCopy(message.message().byteSize())) meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
         else post(to, peer, copyOf(message.message(), MemorySegment.NULL));
     }
 
-    private static void post(Registered to, NodeId peer, MemorySegment copy) {
+    private void post(Registered to, NodeId peer, MemorySegment copy) {
         to.waitingBytes().addAndGet(copy.byteSize());
+        memory.addCopies(copy.byteSize());
         to.lane().post(() -> {
             to.waitingBytes().addAndGet(-copy.byteSize());
+            memory.addCopies(-copy.byteSize());
             to.receiver().received(peer, copy);
         });
     }

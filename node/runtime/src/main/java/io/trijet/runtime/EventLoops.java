@@ -122,6 +122,10 @@ public final class EventLoops implements AutoCloseable {
         return failedRequests;
     }
 
+    public int count() {
+        return passEnds.size();
+    }
+
     public IoEventLoopGroup group() {
         return group;
     }

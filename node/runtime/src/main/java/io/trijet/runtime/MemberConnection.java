@@ -11,6 +11,8 @@ import io.trijet.runtime.HandshakeSide.Step;
 import io.trijet.runtime.MemberFrame.BadFrameException;
 import io.trijet.runtime.MemberFrame.Checksums;
 import io.trijet.runtime.MemberFrame.Received;
+import io.trijet.runtime.buffer.BufferGauge;
+import io.trijet.runtime.buffer.BufferPool;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -54,6 +56,8 @@ final class MemberConnection extends ByteToMessageDecoder {
     private final Owner owner;
     private final EventLoops loops;
     private final MemberSilence silence;
+    private final MemberMemory memory;
+    private final BufferGauge unread;
     /// The next four are null until the channel is active, or the handshake is done.
     private @Nullable ChannelHandlerContext context;
     private @Nullable SocketWriter outbox;
@@ -63,7 +67,9 @@ final class MemberConnection extends ByteToMessageDecoder {
     /// State that exists once the peer is known.
     private record Streams(NodeId peer, Checksums sending, Checksums receiving) {}
 
-    MemberConnection(HandshakeSide side, MemberLimits limits, EventLoops loops, Owner owner) {
+    MemberConnection(HandshakeSide side, MemberLimits limits, MemberMemory memory, EventLoops loops, Owner owner) {
+        this.memory = memory;
+        this.unread = new BufferGauge(memory::addBuffers);
         this.side = side;
         this.limits = limits;
         this.loops = loops;
@@ -78,7 +84,7 @@ final class MemberConnection extends ByteToMessageDecoder {
     public void handlerAdded(ChannelHandlerContext ctx) {
         ctx.channel()
                 .config()
-                .setAllocator(SocketWriter.ALLOCATOR)
+                .setAllocator(BufferPool.ALLOCATOR)
                 .setRecvByteBufAllocator(
                         new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES)
                                 .maxMessagesPerRead(READS_PER_PASS));
@@ -88,6 +94,10 @@ final class MemberConnection extends ByteToMessageDecoder {
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
         outbox = loops.outbox(ctx.channel());
+        outbox.countIn(bytes -> {
+            memory.addBuffers(bytes);
+            return true;
+        });
         long millis = limits.handshakeDeadline().toMillis();
         deadline = ctx.executor()
                 .schedule(() -> reject("no handshake within " + millis + " ms"), millis, TimeUnit.MILLISECONDS);
@@ -98,6 +108,7 @@ final class MemberConnection extends ByteToMessageDecoder {
     public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
         silence.heard();
         super.channelRead(ctx, message);
+        unread.set(internalBuffer());
     }
 
     @Override
@@ -163,7 +174,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         if (known == null || box == null || box.isClosed()) return false;
         long size = MemberFrame.size(channel, head.byteSize() + body.byteSize());
         boolean fits = size <= limits.frameBytes() && box.queuedBytes() + size <= limits.outboundBytes();
-        if (!fits) return false;
+        if (!fits || !memory.mayQueue(size, box.queuedBytes())) return false;
         MemberFrame.write(box.room((int) size), known.sending(), channel, head, body);
         return true;
     }
@@ -208,6 +219,7 @@ final class MemberConnection extends ByteToMessageDecoder {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
         super.channelInactive(ctx);
+        unread.set(0);
         if (deadline != null) deadline.cancel(false);
         silence.end();
         owner.closed(this, streams == null ? null : streams.peer());

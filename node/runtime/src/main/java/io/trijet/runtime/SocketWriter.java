@@ -2,15 +2,16 @@
 package io.trijet.runtime;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import io.trijet.runtime.buffer.BufferPool;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,9 +23,6 @@ import org.slf4j.LoggerFactory;
 /// `CHUNK`; long bodies are sent without a copy. Has no limit of its own: the owner checks `queuedBytes`
 /// before adding.
 public final class SocketWriter {
-    /// For connections of members and remoting clients. With a small heap, Netty's default allocator takes each
-    /// buffer above 16 KiB from the system and zeroes it.
-    public static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
 
     /// A full buffer is passed to the channel, and a new one begun.
     static final int CHUNK = 64 * 1024;
@@ -46,10 +44,26 @@ public final class SocketWriter {
     private long sent;
     private long borrowed;
 
+    private LongPredicate memory = _ -> true;
+    /// Of the borrowed bytes, those that TLS has copied.
+    private long encryptedBytes;
+    private int gatheringBytes;
+    private boolean isDropping;
+
     SocketWriter(Channel channel, EventLoopPass passEnd, Executor inbox) {
         this.inbox = inbox;
         this.channel = channel;
         this.passEnd = passEnd;
+    }
+
+    /// Reports each change of the writer's memory. Once `account` returns false, the connection is about to be closed,
+    /// and nothing more is sent.
+    public void countIn(LongPredicate account) {
+        memory = account;
+    }
+
+    private void count(long bytes) {
+        if (!memory.test(bytes)) isDropping = true;
     }
 
     /// Bytes that were added and have not reached the socket. Any thread.
@@ -92,8 +106,19 @@ public final class SocketWriter {
         var _ = channel.close();
     }
 
+    /// True if `addBorrowed` keeps `body` until it is sent. A part on the heap would stay there as long, uncounted.
+    public static boolean borrows(List<MemorySegment> body) {
+        for (var part : body) if (!part.isNative()) return false;
+        return true;
+    }
+
     /// Sends the parts of `body`, which stay valid until `whenDone` runs, after the collected bytes.
     public void addBorrowed(List<MemorySegment> body, Runnable whenDone) {
+        if (!borrows(body)) {
+            body.forEach(this::add);
+            whenDone.run();
+            return;
+        }
         var left = new AtomicInteger(body.size() + 1);
         Runnable partDone = () -> {
             if (left.decrementAndGet() == 0) whenDone.run();
@@ -113,26 +138,38 @@ public final class SocketWriter {
             long size = body.byteSize();
             queued.addAndGet(size);
             borrowed += size;
+            count(BufferPool.MIN_WRITE_BYTES);
             channel.write(Unpooled.wrappedBuffer(body.asByteBuffer())).addListener(_ -> {
                 left(size);
                 borrowed -= size;
+                count(-BufferPool.MIN_WRITE_BYTES);
+                encrypted(Math.max(0, encryptedBytes - size));
                 whenDone.run();
             });
             askWrite();
         }
     }
 
+    private void encrypted(long bytes) {
+        count(bytes - encryptedBytes);
+        encryptedBytes = bytes;
+    }
+
     /// A buffer into which the caller must write exactly `bytes` bytes at once.
     ByteBuf room(int bytes) {
         if (gathering != null && gathering.readableBytes() + bytes > CHUNK) handOver();
         if (gathering == null) gathering = channel.alloc().ioBuffer(Math.max(FIRST_SIZE, bytes));
+        int capacity = Math.max(
+                BufferPool.MIN_WRITE_BYTES, gathering.ensureWritable(bytes).capacity());
+        count(capacity - gatheringBytes);
+        gatheringBytes = capacity;
         queued.addAndGet(bytes);
         askWrite();
         return gathering;
     }
 
     boolean isClosed() {
-        return !channel.isActive();
+        return isDropping || !channel.isActive();
     }
 
     private void askWrite() {
@@ -146,7 +183,12 @@ public final class SocketWriter {
         if (full == null) return;
         gathering = null;
         int size = full.readableBytes();
-        channel.write(full).addListener(_ -> left(size));
+        int capacity = gatheringBytes;
+        gatheringBytes = 0;
+        channel.write(full).addListener(_ -> {
+            left(size);
+            count(-capacity);
+        });
     }
 
     private void left(long bytes) {
@@ -159,7 +201,8 @@ public final class SocketWriter {
         writeAsked = false;
         try {
             handOver();
-            channel.flush();
+            if (borrowed > 0 && channel.pipeline().get(SslHandler.class) != null) encrypted(borrowed);
+            if (!isDropping) channel.flush();
         } catch (RuntimeException e) {
             fail(e);
         }

@@ -11,6 +11,7 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
@@ -53,6 +54,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private final PortTls tls;
     private final ClusterSecret secret;
     private final MemberLimits limits;
+    private final MemberMemory memory;
     private final Meter meter;
     private final RejectionLog rejections;
     private final SecureRandom random = new SecureRandom();
@@ -68,7 +70,13 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private @Nullable Channel server;
 
     public TcpNetwork(
-            EventLoops loops, MemberAddresses addresses, PortTls tls, MemberLimits limits, Clock clock, Meter meter) {
+            EventLoops loops,
+            MemberAddresses addresses,
+            PortTls tls,
+            MemberLimits limits,
+            Clock clock,
+            Meter meter,
+            MemoryBudget budget) {
         this.loops = loops;
         this.loop = loops.first();
         this.inbox = loops.inboxOf(loop);
@@ -76,9 +84,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
         this.tls = tls;
         this.secret = addresses.secret().orElseGet(ClusterSecret::none);
         this.limits = limits;
+        this.memory = new MemberMemory(budget);
         this.meter = meter;
         this.rejections = new RejectionLog(LOG, clock);
-        this.receivers = new ChannelReceivers(meter, limits.outboundBytes() / 2);
+        this.receivers = new ChannelReceivers(meter, limits.outboundBytes() / 2, memory);
         this.visits = new JoinConnections(addresses, limits);
         addresses.members().forEach((node, address) -> {
             if (!node.equals(addresses.self())) links.put(node, new MemberLink(node, address, limits));
@@ -142,19 +151,23 @@ public final class TcpNetwork implements Network, AutoCloseable {
         }
         var name = channel.getBytes(StandardCharsets.UTF_8);
         assert name.length <= MemberFrame.LONGEST_CHANNEL : "channel name too long: " + channel;
-        if (loop.inEventLoop()) {
-            sendHere(link, name, head, body);
-        } else {
-            var message = ChannelReceivers.copyOf(head, body);
-            link.handedOverBytes.addAndGet(message.byteSize());
-            inbox.execute(() -> {
-                try {
-                    sendHere(link, name, message, MemorySegment.NULL);
-                } finally {
-                    link.handedOverBytes.addAndGet(-message.byteSize());
-                }
-            });
-        }
+        if (loop.inEventLoop()) sendHere(link, name, head, body);
+        else if (memory.mayCopy(head.byteSize() + body.byteSize()))
+            handOver(link, name, ChannelReceivers.copyOf(head, body));
+        else meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
+    }
+
+    private void handOver(MemberLink link, byte[] channel, MemorySegment message) {
+        link.handedOverBytes.addAndGet(message.byteSize());
+        memory.addCopies(message.byteSize());
+        inbox.execute(() -> {
+            try {
+                sendHere(link, channel, message, MemorySegment.NULL);
+            } finally {
+                link.handedOverBytes.addAndGet(-message.byteSize());
+                memory.addCopies(-message.byteSize());
+            }
+        });
     }
 
     /// While muted, all messages to members are dropped. Any thread.
@@ -248,7 +261,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         int version = visits.find(link.peer) == link ? Handshake.VISIT : Handshake.VERSION;
         var hello = new Handshake.Hello(version, addresses.clusterId(), addresses.self(), link.peer, nonce);
         var side = new Dialler(secret, nonce, () -> ChannelBinding.of(channel), hello);
-        channel.pipeline().addLast(new MemberConnection(side, limits, loops, new Owner(link)));
+        channel.pipeline().addLast(new MemberConnection(side, limits, memory, loops, new Owner(link)));
     }
 
     private void dialLater(MemberLink link) {
@@ -274,7 +287,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
                 addresses.clusterId(),
                 addresses.self(),
                 this::mayDial);
-        channel.pipeline().addLast(new MemberConnection(side, limits, loops, new Owner(null)));
+        channel.pipeline().addLast(new MemberConnection(side, limits, memory, loops, new Owner(null)));
     }
 
     private void plain(Channel channel) {

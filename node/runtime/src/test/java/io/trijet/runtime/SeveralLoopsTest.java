@@ -3,6 +3,7 @@ package io.trijet.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Network.Receiver;
 import io.trijet.environment.NodeId;
 import io.trijet.runtime.metrics.CountingMeter;
@@ -96,7 +97,7 @@ final class SeveralLoopsTest {
     @Test
     void messages_of_members_for_a_loop_that_stands_still_are_bounded() throws Exception {
         var meter = new CountingMeter();
-        var receivers = new ChannelReceivers(meter, 200);
+        var receivers = new ChannelReceivers(meter, 200, new MemberMemory(MemoryBudget.standard()));
         var sizes = new ArrayList<Long>();
         receivers.add("b", b, new Receiver() {
             @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Address;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Network;
 import io.trijet.environment.Network.Receiver;
 import io.trijet.environment.NodeId;
@@ -31,6 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
@@ -58,6 +61,7 @@ class TcpNetworkTest {
     private final SortedMap<NodeId, Address> members = new TreeMap<>();
     private MemberLimits limits = LIMITS;
     private PortTls tls = PortTls.OFF;
+    private MemoryBudget memory = MemoryBudget.standard();
 
     @BeforeEach
     void choosePorts() {
@@ -84,7 +88,7 @@ class TcpNetworkTest {
             var address = address(self);
             var known = Optional.of(new ClusterSecret(secret.getBytes(StandardCharsets.UTF_8)));
             var addresses = new MemberAddresses("c1", self, address, members, known);
-            network = new TcpNetwork(loops, addresses, tls, limits, new SystemClock(), meter);
+            network = new TcpNetwork(loops, addresses, tls, limits, new SystemClock(), meter, memory);
             network.onReceive("broker-a", loops.lane("broker-a"), receiver());
             open.add(this);
             network.listen();
@@ -306,6 +310,43 @@ class TcpNetworkTest {
         n0.awaitCount(ServerMetric.MEMBER_CONNECTIONS_SILENT, 1);
     }
 
+    @Test
+    void copies_for_the_networks_loop_are_bounded_by_the_heap_and_small_messages_still_pass() throws Exception {
+        memory = new MemoryBudget(8 * 4_000);
+        var n0 = newMember(N0);
+        var n1 = newMember(N1);
+        assertThat(List.of(n0.next(), n1.next())).containsExactly("connected n1", "connected n0");
+        var gate = new Semaphore(0);
+        n0.loops.first().execute(gate::acquireUninterruptibly);
+
+        for (int i = 0; i < 3; i++) n0.send(N1, "", "x".repeat(2_000));
+        n0.send(N1, "", "small");
+        gate.release();
+
+        assertThat(List.of(n1.next(), n1.next(), n1.next()))
+                .containsExactly("n0: 2000 characters", "n0: 2000 characters", "n0: small");
+        assertThat(n0.count(ServerMetric.MEMBER_MESSAGES_DROPPED)).isOne();
+        Awaitility.await().until(() -> memory.usedBytes(MemoryShare.REQUESTS) == 0);
+    }
+
+    @Test
+    void a_link_queues_no_more_than_the_memory_budget_allows_and_small_messages_still_pass() throws Exception {
+        memory = new MemoryBudget(MemoryShare.MEMBERS.heapBytesFor(2 << 20));
+        limits = MemberLimits.DEFAULT;
+        var n0 = newMember(N0);
+        var n1 = newMember(N1);
+        assertThat(List.of(n0.next(), n1.next())).containsExactly("connected n1", "connected n0");
+
+        n0.loops.first().execute(() -> {
+            for (int i = 0; i < 3; i++) n0.send(N1, "", "x".repeat(800_000));
+            n0.send(N1, "", "small");
+        });
+
+        assertThat(List.of(n1.next(), n1.next(), n1.next()))
+                .containsExactly("n0: 800000 characters", "n0: 800000 characters", "n0: small");
+        Awaitility.await().until(() -> memory.usedBytes(MemoryShare.MEMBERS) == 0);
+    }
+
     private static MemorySegment bytes(String text) {
         return MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -394,7 +435,8 @@ class TcpNetworkTest {
         open.add(loops);
         var secret = Optional.of(new ClusterSecret("the same secret on both".getBytes(StandardCharsets.UTF_8)));
         var addresses = new MemberAddresses("c1", N0, address(N0), members, secret);
-        var second = new TcpNetwork(loops, addresses, PortTls.OFF, LIMITS, new SystemClock(), new CountingMeter());
+        var second =
+                new TcpNetwork(loops, addresses, PortTls.OFF, LIMITS, new SystemClock(), new CountingMeter(), memory);
         open.add(second);
         second.dial();
         assertThat(n1.next()).isEqualTo("lost n0");

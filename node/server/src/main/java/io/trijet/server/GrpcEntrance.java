@@ -88,7 +88,14 @@ final class GrpcEntrance {
         node.publicAddress().ifPresent(one -> names.add(one.host()));
         var secured = new GrpcTls(tls, names);
         var calls = new MessagingService(broker.parts(), isReady);
-        var opened = new GrpcPort(loops, calls, secured, limits, new SystemClock(), meter);
+        var opened = new GrpcPort(
+                loops,
+                calls,
+                secured,
+                limits,
+                new SystemClock(),
+                meter,
+                broker.parts().environment().memory());
         broker.parts()
                 .routes()
                 .grpc()

@@ -54,6 +54,11 @@ public final class Main {
         GrpcTls.ignoreServerNames();
         // Netty's sampling of buffers costs a gRPC send an eighth of its time on the event loop.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+        // The launcher allows twice the heap as direct memory. Network buffers leave the rest of it to the logs.
+        System.getProperties()
+                .putIfAbsent(
+                        "io.netty.maxDirectMemory",
+                        Long.toString(Runtime.getRuntime().maxMemory() / 4 * 7));
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         System.exit(run(arguments));

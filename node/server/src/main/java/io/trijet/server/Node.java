@@ -153,8 +153,8 @@ public final class Node implements AutoCloseable {
         loops.failedRequests().countIn(meter);
         List.of(FailureDetector.CHANNEL, NodeConfig.FORWARD_CHANNEL).forEach(loops::laneBesideNetwork);
         config.node().shards().forEach(loops::lane);
-        var network =
-                new TcpNetwork(loops, config.memberAddresses(), tls.members(), MemberLimits.DEFAULT, clock, meter);
+        var network = new TcpNetwork(
+                loops, config.memberAddresses(), tls.members(), MemberLimits.DEFAULT, clock, meter, memory);
         var archive = config.archive().map(settings -> Archive.open(settings, meter));
         var environment = new Environment(
                 clock,

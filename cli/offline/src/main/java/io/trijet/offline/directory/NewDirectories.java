@@ -8,6 +8,7 @@ import io.trijet.broker.node.NodeDirectory;
 import io.trijet.config.ConfigException;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Environment;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
 import io.trijet.runtime.EventLoops;
@@ -98,8 +99,14 @@ final class NewDirectories {
         var clock = new SystemClock();
         var meter = Meter.NONE;
         try (var loops = new EventLoops(1, clock, 1, NewDirectories::fail)) {
-            var network =
-                    new TcpNetwork(loops, config.memberAddresses(), PortTls.OFF, MemberLimits.DEFAULT, clock, meter);
+            var network = new TcpNetwork(
+                    loops,
+                    config.memberAddresses(),
+                    PortTls.OFF,
+                    MemberLimits.DEFAULT,
+                    clock,
+                    meter,
+                    MemoryBudget.standard());
             var environment = new Environment(clock, loops::lane, disk, network, new SecureRandom(), meter);
             return BrokerNode.format(config.node(), environment, contents);
         }

@@ -21,6 +21,7 @@ public final class RequestParser {
     public static final int MAX_FIELDS = 65_536;
 
     private static final int MIN_FIELD_BYTES = 2;
+    private static final int HEAP_BYTES_PER_FIELD = 48;
 
     private RequestParser() {}
 
@@ -38,6 +39,17 @@ public final class RequestParser {
                     DiscardUnknownFieldsParser.wrap(type.getParserForType()).parseFrom(input));
         } catch (IOException _) {
             return Optional.empty();
+        }
+    }
+
+    /// About how much heap `parse` adds to the request's bytes; nothing for a request that it rejects.
+    public static long objectBytes(Method method, byte[] request) {
+        try {
+            int count = countFields(
+                    CodedInputStream.newInstance(request), method.request().getDescriptorForType());
+            return count > MAX_FIELDS ? 0 : (long) HEAP_BYTES_PER_FIELD * count;
+        } catch (IOException _) {
+            return 0;
         }
     }
 

@@ -3,10 +3,12 @@ package io.trijet.entrance.grpc;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Metric;
+import io.trijet.runtime.buffer.BufferPool;
 import io.trijet.runtime.metrics.ServerMetric;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -35,6 +37,8 @@ final class ConnectionLimits extends ChannelDuplexHandler {
 
     private long queuedBytes;
     private long heldBytes;
+    /// The heap of the calls, without the requests that have a `claim`.
+    private long callBytes;
     private boolean isGreeted;
     private boolean isPinged;
 
@@ -88,15 +92,38 @@ final class ConnectionLimits extends ChannelDuplexHandler {
 
     /// The bytes that calls hold outside the budgets grew, or shrank (negative).
     void held(long bytes) {
+        if (bytes == 0) return;
         heldBytes += bytes;
-        loop.held(bytes);
+        loop.held(connection, bytes);
     }
 
     long heldBytes() {
         return heldBytes;
     }
 
+    /// The heap of the calls grew, or shrank (negative).
+    void calls(long bytes) {
+        callBytes += bytes;
+        loop.memory().add(bytes);
+    }
+
+    long callBytes() {
+        return callBytes;
+    }
+
     // ---- answers
+
+    /// All that the client accepts has been written.
+    void flushed() {
+        if (queuedBytes > 0 && loop.memory().isOverdrawnBy(callBytes))
+            close(ServerMetric.CLIENT_STALLED_CLOSED, "not reading responses while the memory for calls is used up");
+    }
+
+    /// Counts a write that no limit on calls covers.
+    void countUntil(ChannelFuture written) {
+        connection.memory().addBuffers(BufferPool.MIN_WRITE_BYTES);
+        written.addListener(_ -> connection.memory().addBuffers(-BufferPool.MIN_WRITE_BYTES));
+    }
 
     /// HTTP/2 writes data only while the socket and the client's windows have room, so this is the client's progress.
     @Override
@@ -109,7 +136,10 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     boolean hasRoom(long bytes) {
         if (bytes <= SMALL_BYTES || queuedBytes + bytes <= FAIR_BYTES) return true;
         long share = Math.min(limits.totalOutboundBytes(), limits.outboundBytes()) / 2;
-        return queuedBytes < share && !loop.isOutboundFull();
+        return queuedBytes < share
+                && !loop.isOutboundFull()
+                && !isCrowded()
+                && !connection.memory().isClosing();
     }
 
     /// The answers that wait for the client grew, or shrank (negative).
@@ -117,6 +147,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         hasCalled = true;
         queuedBytes += bytes;
         loop.queued(bytes);
+        connection.memory().addBuffers(bytes);
         // One for each answer that has left: all at once would fill the queue again.
         if (bytes < 0 && !mustRead() && !paused.isEmpty())
             connection.context().executor().execute(paused.removeFirst());
@@ -138,7 +169,12 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     }
 
     private boolean mustRead() {
-        return queuedBytes > limits.pauseBytes() || (queuedBytes > FAIR_BYTES && loop.isOutboundFull());
+        return queuedBytes > limits.pauseBytes() || isCrowded();
+    }
+
+    private boolean isCrowded() {
+        return queuedBytes > FAIR_BYTES
+                && (loop.isOutboundFull() || connection.memory().isShort());
     }
 
     // ---- once a second

@@ -14,6 +14,7 @@ import io.trijet.session.call.Abort;
 import io.trijet.session.call.CallListener;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.Method;
+import io.trijet.session.call.RequestParser;
 import io.trijet.session.call.Responder;
 import io.trijet.session.call.Statuses;
 import io.trijet.shard.config.Limit;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class GrpcCall implements Responder {
     /// What Netty keeps for an answer that waits, beside its bytes.
     private static final int ANSWER_BYTES = 256;
+    /// The heap of a call without its headers and request. An answer that waits takes as much again.
+    private static final int CALL_BYTES = 640;
 
     private final GrpcConnection connection;
     private final Http2Stream stream;
@@ -41,6 +44,12 @@ final class GrpcCall implements Responder {
 
     /// A receive that waits for its client to read.
     private @Nullable Runnable paused;
+
+    /// The heap of the call with its headers.
+    private int baseBytes = CALL_BYTES;
+
+    /// What is counted for it in the `CallMemory`.
+    private long heldBytes;
 
     private boolean isEnded;
 
@@ -58,6 +67,7 @@ final class GrpcCall implements Responder {
 
     /// With this call, its connection and its loop have so many in progress.
     void begin(Http2Headers headers, int ofConnection, int ofLoop) {
+        hold(baseBytes);
         var path = String.valueOf(headers.path());
         var known = Method.at(path);
         if (!GrpcHeaders.isGrpc(headers)) end(GrpcHeaders.NO_GRPC, 0);
@@ -75,28 +85,64 @@ final class GrpcCall implements Responder {
 
     private boolean isWithinLimits(int ofConnection, int ofLoop) {
         var limits = connection.loop().limits();
-        if (ofLoop > limits.calls())
-            rejectAsBusy("this node has " + limits.calls()
+        if (ofLoop > limits.calls()) {
+            connection.loop().meter().add(ServerMetric.GRPC_CALLS_BUSY, 1);
+            rejectAfterRead("this node has " + limits.calls()
                     + " calls in progress, the maximum for its heap (TRIJET_NODE_HEAP)");
-        else if (ofConnection > limits.connectionCalls())
-            reject(
-                    Code.TOO_MANY_REQUESTS,
-                    "this connection has " + limits.connectionCalls() + " calls in progress: "
-                            + Limit.MAX_CALLS_PER_CONNECTION.key() + " = " + limits.connectionCalls());
-        return !isEnded;
+        } else if (ofConnection > limits.connectionCalls()) {
+            rejectAfterRead("this connection has " + limits.connectionCalls() + " calls in progress: "
+                    + Limit.MAX_CALLS_PER_CONNECTION.key() + " = " + limits.connectionCalls());
+        } else return isWithinBudget();
+        return false;
+    }
+
+    private boolean isWithinBudget() {
+        var memory = connection.loop().memory();
+        if (memory.admits(method, connection.limits().callBytes() - heldBytes)) return true;
+        connection.loop().meter().add(ServerMetric.GRPC_CALLS_BUSY, 1);
+        rejectAfterRead(memory.reject());
+        return false;
+    }
+
+    /// By then a small request has usually ended, so *busy* is one of the `SmallAnswers`, and needs no reset.
+    private void rejectAfterRead(String why) {
+        reader.close();
+        connection.context().executor().execute(() -> reject(Code.TOO_MANY_REQUESTS, why));
+    }
+
+    private void hold(long bytes) {
+        connection.limits().calls(bytes - heldBytes);
+        heldBytes = bytes;
+    }
+
+    /// Counts heap that the current request takes outside the `MessageBudget`.
+    void holdRequest(long bytes) {
+        hold(heldBytes + bytes);
     }
 
     private void open(Http2Headers headers) {
-        var caller = Caller.of(connection.client(), name -> GrpcHeaders.text(headers, name));
+        var caller = Caller.of(connection.client(), name -> {
+            var text = GrpcHeaders.text(headers, name);
+            baseBytes += text.length();
+            return text;
+        });
+        hold(baseBytes);
         listener = connection.loop().service().open(method, caller, GrpcHeaders.timeoutNanos(headers), this);
     }
 
     /// Only a receive waits for the client to read: the other calls have small answers, and free resources.
     void request(byte[] bytes) {
         var service = Objects.requireNonNull(listener);
+        if (!method.isStream() && !isWithinBudget()) return;
+        holdRequest(RequestParser.objectBytes(method, bytes));
         if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
         else {
-            paused = () -> service.request(bytes);
+            paused = () -> unlessEnded(() -> {
+                // The service counts a waiting receive in the share for polls.
+                hold(0);
+                paused = null;
+                service.request(bytes);
+            });
             connection.limits().whenRead(paused);
         }
     }
@@ -108,6 +154,7 @@ final class GrpcCall implements Responder {
 
     /// The stream has ended. If the answer was being written, its own outcome says whether it has left.
     void closed() {
+        hold(0);
         if (isEnded) return;
         markEnded();
         cancel();
@@ -137,7 +184,8 @@ final class GrpcCall implements Responder {
             var parts = List.of(message);
             long bytes = (long) size(parts) + ANSWER_BYTES;
             connection.limits().queued(bytes);
-            write(parts).addListener(_ -> connection.limits().queued(-bytes));
+            var written = write(parts).addListener(_ -> connection.limits().queued(-bytes));
+            connection.limits().countUntil(written);
             connection.flushSoon();
         });
     }
@@ -171,7 +219,10 @@ final class GrpcCall implements Responder {
 
     @Override
     public void readNext() {
-        unlessEnded(reader::readNext);
+        unlessEnded(() -> {
+            hold(baseBytes);
+            reader.readNext();
+        });
     }
 
     private static int size(List<? extends MessageLite> parts) {
@@ -219,6 +270,8 @@ final class GrpcCall implements Responder {
     private void end(Http2Headers trailers, int answerBytes) {
         var ctx = connection.context();
         long bytes = (long) answerBytes + ANSWER_BYTES;
+        // A failed write may have closed the stream already.
+        if (!isEnded) hold((long) baseBytes + CALL_BYTES);
         markEnded();
         connection.limits().queued(bytes);
         connection

@@ -22,6 +22,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
+import io.trijet.runtime.buffer.BufferGauge;
+import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.session.call.GrpcClientConnection;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -51,6 +53,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private final ConnectionLimits limits;
     private final SmallAnswers smallAnswers = new SmallAnswers(this);
     private final Runnable flush = this::flushNow;
+    private final BufferGauge unread = new BufferGauge(bytes -> memory().addBuffers(bytes));
     private @Nullable ChannelHandlerContext context;
     private boolean isFlushDue;
 
@@ -103,6 +106,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             decoderEnforceMaxRstFramesPerWindow(0, 0);
             encoderEnforceMaxRstFramesPerWindow(0, 0);
             validateHeaders(false);
+            // A client chooses the size of our header table, and error texts could fill any.
+            headerSensitivityDetector((name, _) -> GrpcHeaders.isErrorText(name));
             gracefulShutdownTimeoutMillis(-1);
         }
 
@@ -131,6 +136,18 @@ final class GrpcConnection extends Http2ConnectionHandler {
         });
     }
 
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+        super.channelRead(ctx, message);
+        unread.set(internalBuffer());
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext ctx) throws Exception {
+        unread.set(0);
+        super.handlerRemoved0(ctx);
+    }
+
     /// A client that resets its connection or fails in the TLS handshake is no news.
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
@@ -151,6 +168,10 @@ final class GrpcConnection extends Http2ConnectionHandler {
 
     GrpcConnections loop() {
         return loop;
+    }
+
+    ConnectionMemory memory() {
+        return ConnectionMemory.of(context().channel());
     }
 
     ConnectionLimits limits() {
@@ -176,6 +197,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private void flushNow() {
         isFlushDue = false;
         flush(context());
+        limits.flushed();
     }
 
     /// Lets the client send this many bytes without waiting for a window update after each piece.
@@ -231,6 +253,17 @@ final class GrpcConnection extends Http2ConnectionHandler {
         public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
             limits.greeted();
             smallAnswers.settingsRead(settings);
+            countAcknowledgement(ctx);
+        }
+
+        @Override
+        public void onPingRead(ChannelHandlerContext ctx, long data) {
+            countAcknowledgement(ctx);
+        }
+
+        /// Netty has just written one, and would queue 10,000 for each connection.
+        private void countAcknowledgement(ChannelHandlerContext ctx) {
+            limits.countUntil(ctx.write(Unpooled.EMPTY_BUFFER));
         }
 
         @Override
@@ -259,7 +292,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         public int onDataRead(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean isLast) {
             GrpcCall call = connection().stream(streamId).getProperty(callKey);
             int consumed = call.reader().received(data, isLast);
-            loop.shedHeldBytes();
+            loop.shedHeldBytes(memory());
             return consumed + padding;
         }
 

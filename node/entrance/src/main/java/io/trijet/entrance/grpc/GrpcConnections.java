@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.grpc;
 
+import io.netty.util.concurrent.EventExecutor;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.grpc.wire.Code;
+import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import io.trijet.session.call.CallService;
@@ -12,12 +14,19 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /// The gRPC connections of one event loop, with their total memory. Owned by the loop.
 final class GrpcConnections {
+    private static final long RETRY_MILLIS = 5;
+    /// Waiting requests may hold so much while the node's network buffers are short.
+    private static final long SHORT_HELD_BYTES = 1 << 20;
+
     private final CallService service;
+    private final CallMemory memory;
     private final GrpcLimits limits;
     private final Clock clock;
     private final Meter meter;
@@ -26,18 +35,26 @@ final class GrpcConnections {
     private final MessageBudget smallMessages;
     private final MessageBudget largeMessages;
     private final Set<GrpcConnection> open = new LinkedHashSet<>();
+    /// The connections with requests that wait for memory.
+    private final Set<GrpcConnection> holding = new LinkedHashSet<>();
+
     private long heldBytes;
     private long queuedBytes;
     private int callCount;
 
-    GrpcConnections(CallService service, GrpcLimits limits, Clock clock, Meter meter) {
+    GrpcConnections(
+            CallService service, GrpcLimits limits, Clock clock, Meter meter, CallMemory memory, EventExecutor loop) {
+        this.memory = memory;
         this.service = service;
         this.limits = limits;
         this.clock = clock;
         this.meter = meter;
         rejections = new RejectionLog(LoggerFactory.getLogger(GrpcConnections.class), clock);
-        smallMessages = new MessageBudget(limits.admittedBytes());
-        largeMessages = new MessageBudget(limits.admittedBytes());
+        Executor soon = task -> {
+            var _ = loop.schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        };
+        smallMessages = new MessageBudget(limits.admittedBytes(), memory, soon);
+        largeMessages = new MessageBudget(limits.admittedBytes(), memory, soon);
     }
 
     void opened(GrpcConnection connection) {
@@ -68,16 +85,18 @@ final class GrpcConnections {
     }
 
     /// The bytes of requests that wait for memory grew, or shrank (negative).
-    void held(long bytes) {
+    void held(GrpcConnection connection, long bytes) {
+        if (connection.limits().heldBytes() > 0) holding.add(connection);
+        else holding.remove(connection);
         heldBytes += bytes;
         assert heldBytes >= 0 : "waiting requests hold " + heldBytes + " bytes";
     }
 
     /// Rejects calls of the connection that holds most, and not the newest call, which may be any client's.
-    void shedHeldBytes() {
-        while (heldBytes > limits.heldBytes()) {
+    void shedHeldBytes(ConnectionMemory buffers) {
+        while (heldBytes > limits.heldBytes() || (heldBytes > SHORT_HELD_BYTES && buffers.isShort())) {
             var heaviest = Collections.max(
-                    open, Comparator.comparingLong(each -> each.limits().heldBytes()));
+                    holding, Comparator.comparingLong(each -> each.limits().heldBytes()));
             meter.add(ServerMetric.GRPC_CALLS_BUSY, 1);
             heaviest.calls().reversed().stream()
                     .filter(call -> call.reader().holdsBytes())
@@ -91,7 +110,7 @@ final class GrpcConnections {
     }
 
     boolean hasWaitingRequests() {
-        return smallMessages.hasWaiters() || largeMessages.hasWaiters();
+        return smallMessages.hasWaiters() || largeMessages.hasWaiters() || memory.hasWaiters();
     }
 
     /// The answers that wait for one client grew, or shrank (negative).
@@ -110,6 +129,10 @@ final class GrpcConnections {
 
     MessageBudget largeMessages() {
         return largeMessages;
+    }
+
+    CallMemory memory() {
+        return memory;
     }
 
     GrpcLimits limits() {

@@ -44,6 +44,10 @@ final class GrpcHeaders {
         return type != null && AsciiString.of(type).startsWith(GRPC);
     }
 
+    static boolean isErrorText(CharSequence name) {
+        return MESSAGE.contentEquals(name);
+    }
+
     /// An empty text if the header is missing.
     static String text(Http2Headers request, String name) {
         var value = request.get(name);

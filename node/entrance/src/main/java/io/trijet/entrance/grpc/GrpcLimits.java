@@ -10,7 +10,7 @@ import io.trijet.config.RemotingLimits;
 /// - `calls`: calls in progress on all connections, and `connectionCalls` on one.
 public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls, int connectionCalls) {
     private static final int ROOM_FOR_PROPERTIES = 64 << 10;
-    /// A waiting call takes about half of this.
+    /// A waiting call takes about a quarter of this.
     private static final int HEAP_BYTES_PER_CALL = 8 << 10;
 
     /// `heapBytes` is the loop's part of the heap.

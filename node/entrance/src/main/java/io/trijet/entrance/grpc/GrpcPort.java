@@ -6,8 +6,10 @@ import io.netty.util.concurrent.EventExecutor;
 import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
+import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.session.call.CallService;
 import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.MessageClasses;
@@ -24,14 +26,25 @@ import org.slf4j.LoggerFactory;
 /// whenever the node does. Any thread.
 public final class GrpcPort {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcPort.class);
+    /// The heap of HTTP/2 for one connection, with a full header table.
+    private static final int HTTP2_BYTES = 9 << 10;
 
     private final GrpcTls tls;
     private final Map<EventExecutor, GrpcConnections> connections = new LinkedHashMap<>();
     private volatile boolean isPrepared;
 
-    public GrpcPort(EventLoops loops, CallService service, GrpcTls tls, GrpcLimits limits, Clock clock, Meter meter) {
+    public GrpcPort(
+            EventLoops loops,
+            CallService service,
+            GrpcTls tls,
+            GrpcLimits limits,
+            Clock clock,
+            Meter meter,
+            MemoryBudget budget) {
         this.tls = tls;
-        for (var loop : loops.group()) connections.put(loop, new GrpcConnections(service, limits, clock, meter));
+        var memory = new CallMemory(budget, loops.count());
+        for (var loop : loops.group())
+            connections.put(loop, new GrpcConnections(service, limits, clock, meter, memory, loop));
     }
 
     /// Returns the bound address. Not on an event loop.
@@ -64,6 +77,7 @@ public final class GrpcPort {
     }
 
     private void accept(Channel channel) {
+        if (!ConnectionMemory.of(channel).admitObjects(HTTP2_BYTES)) return;
         var ofLoop = Objects.requireNonNull(connections.get(channel.eventLoop()), "accepted on a foreign loop");
         channel.pipeline().addLast(new SharedPortTls(tls, ofLoop));
     }

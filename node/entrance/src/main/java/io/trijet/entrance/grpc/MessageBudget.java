@@ -3,19 +3,26 @@ package io.trijet.entrance.grpc;
 
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
+import java.util.concurrent.Executor;
 
 /// Memory for requests in progress, shared by the connections of one event loop. Owned by that loop.
 ///
 /// A request that does not fit waits. Connections take turns, and none holds more than half, so that one slow client
-/// does not block the others. A single request always fits.
+/// does not block the others. A single request always fits, once it is this loop's turn in the `CallMemory`.
 final class MessageBudget {
-    private final long maxBytes;
+    private final long configuredBytes;
+    private final CallMemory memory;
+    private final Executor soon;
     /// Those with waiting claims, in the order of their turns.
     private final SequencedSet<Share> waiting = new LinkedHashSet<>();
     private long usedBytes;
+    private boolean isRetryDue;
 
-    MessageBudget(long maxBytes) {
-        this.maxBytes = maxBytes;
+    /// `soon` runs a task on the loop after a short delay.
+    MessageBudget(long configuredBytes, CallMemory memory, Executor soon) {
+        this.configuredBytes = configuredBytes;
+        this.memory = memory;
+        this.soon = soon;
     }
 
     /// The share of a new connection.
@@ -27,8 +34,23 @@ final class MessageBudget {
         return !waiting.isEmpty();
     }
 
+    private long maxBytes() {
+        return Math.min(configuredBytes, memory.messageBytesPerLoop());
+    }
+
     private boolean fits(long bytes) {
-        return usedBytes == 0 || usedBytes + bytes <= maxBytes;
+        if (usedBytes > 0) return usedBytes + bytes <= maxBytes() && bytes <= memory.freeWithReserveBytes();
+        if (bytes <= GrpcConnection.WINDOW_BYTES || memory.admitsFirst(this, bytes)) return true;
+        if (!isRetryDue) soon.execute(this::retry);
+        isRetryDue = true;
+        return false;
+    }
+
+    /// Other loops hold the memory, so no release on this one will come.
+    private void retry() {
+        isRetryDue = false;
+        grantWaiting();
+        if (!isRetryDue) memory.leave(this);
     }
 
     private void grantWaiting() {
@@ -65,7 +87,7 @@ final class MessageBudget {
         }
 
         private boolean fits(long bytes) {
-            return heldBytes == 0 || heldBytes + bytes <= maxBytes / 2;
+            return heldBytes == 0 || heldBytes + bytes <= maxBytes() / 2;
         }
     }
 
@@ -90,6 +112,7 @@ final class MessageBudget {
             isGranted = true;
             share.heldBytes += bytes;
             usedBytes += bytes;
+            memory.addMessage(bytes);
         }
 
         /// Returns the memory, or stops waiting for it. Idempotent.
@@ -98,6 +121,7 @@ final class MessageBudget {
                 isGranted = false;
                 share.heldBytes -= bytes;
                 usedBytes -= bytes;
+                memory.addMessage(-bytes);
             } else if (share.claims.remove(this) && share.claims.isEmpty()) {
                 waiting.remove(share);
             }

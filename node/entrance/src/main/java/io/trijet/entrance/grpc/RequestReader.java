@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestReader {
     static final int PREFIX_BYTES = 5;
 
-    /// Covered by the limit on calls: heartbeats, acknowledgements and receives never wait behind sends.
+    /// Counted with their call: heartbeats, acknowledgements and receives never wait behind sends.
     private static final int FREE_BYTES = 1 << 10;
 
     /// A client that sends less than this of a request between two looks has stalled.
@@ -65,12 +65,26 @@ final class RequestReader {
         isEndDue = isLast;
         if (!held.isReadable()) read(data);
         int left = state == State.CLOSED ? 0 : data.readableBytes();
-        if (left > 0) {
-            if (!held.isReadable()) held = Unpooled.buffer(left);
-            held.writeBytes(data);
-            connection.limits().held(left);
-        }
+        if (left > 0) hold(data);
         return count - left;
+    }
+
+    private void hold(ByteBuf data) {
+        int count = data.readableBytes();
+        int capacity = held.capacity();
+        if (!held.isReadable()) held = connection.context().alloc().ioBuffer(count);
+        held.writeBytes(data);
+        connection.limits().held(count);
+        connection.memory().addBuffers(held.capacity() - capacity);
+    }
+
+    /// The caller releases them.
+    private ByteBuf takeHeld() {
+        var bytes = held;
+        held = Unpooled.EMPTY_BUFFER;
+        connection.limits().held(-bytes.readableBytes());
+        connection.memory().addBuffers(-bytes.capacity());
+        return bytes;
     }
 
     /// The service has taken a request of a stream.
@@ -82,11 +96,12 @@ final class RequestReader {
     }
 
     private void resume() {
-        var bytes = held;
-        int before = bytes.readableBytes();
-        held = Unpooled.EMPTY_BUFFER;
-        connection.limits().held(-before);
-        connection.consumed(stream, received(bytes, isEndDue));
+        var bytes = takeHeld();
+        try {
+            connection.consumed(stream, received(bytes, isEndDue));
+        } finally {
+            bytes.release();
+        }
     }
 
     /// Reads as much as may be read now. The call may end at any step.
@@ -116,6 +131,7 @@ final class RequestReader {
         if (length > maxBytes()) tooLarge();
         else if (length > FREE_BYTES || isCompressed())
             claim = connection.limits().claim(isCompressed() ? maxBytes() : length, this::resume);
+        else call.holdRequest(length);
     }
 
     private void tooLarge() {
@@ -176,8 +192,7 @@ final class RequestReader {
     /// The call is answered or cancelled: its memory is free, and what the client still sends is dropped. Idempotent.
     void close() {
         state = State.CLOSED;
-        connection.limits().held(-held.readableBytes());
-        held = Unpooled.EMPTY_BUFFER;
+        takeHeld().release();
         request = NO_BYTES;
         release();
     }

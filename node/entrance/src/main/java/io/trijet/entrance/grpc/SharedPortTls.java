@@ -8,6 +8,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.trijet.entrance.remoting.ProxyHeader;
+import io.trijet.runtime.buffer.CountedTls;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.tls.TlsMode;
 import io.trijet.session.call.GrpcClientConnection;
@@ -99,7 +100,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
     }
 
     private SslHandler handler(SslContext context, Channel channel) {
-        var handler = context.newHandler(channel.alloc(), tls.handshakes());
+        var handler = CountedTls.of(context, channel, tls.handshakes());
         handler.handshakeFuture().addListener(done -> {
             if (done.cause() instanceof SSLException failure)
                 reject(channel, ServerMetric.CLIENT_TLS_FAILED, "TLS handshake failed: " + failure.getMessage());

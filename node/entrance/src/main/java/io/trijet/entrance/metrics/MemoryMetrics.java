@@ -6,6 +6,7 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.runtime.buffer.BufferPool;
 import java.util.function.ToLongFunction;
 
 /// The metrics of the memory budget, labelled by share.
@@ -19,6 +20,12 @@ public final class MemoryMetrics {
                 "trijet_memory_limit_bytes",
                 "Memory that each share of the budget may use now.",
                 memory::limitBytes);
+        GaugeWithCallback.builder()
+                .name("trijet_memory_buffer_pool_bytes")
+                .help("Off-heap memory of all network buffers, used or free.")
+                .callback(gauge ->
+                        gauge.call((double) BufferPool.ALLOCATOR.metric().usedDirectMemory()))
+                .register(registry);
         CounterWithCallback.builder()
                 .name("trijet_memory_rejections")
                 .help("Requests rejected because a share of the memory budget was full.")

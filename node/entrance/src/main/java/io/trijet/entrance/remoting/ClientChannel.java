@@ -12,6 +12,7 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.FrameHead;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.runtime.SocketWriter;
+import io.trijet.runtime.buffer.BufferGauge;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import java.io.IOException;
@@ -38,6 +39,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     private final ClientChannels clients;
     private final NettyConnection connection;
     private final SocketWriter outbox;
+    private final BufferGauge unread;
     private final Meter meter;
     private final RejectionLog rejections;
     private final FrameRejections frameRejections;
@@ -76,6 +78,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         this.clients = clients;
         this.connection = connection;
         this.outbox = outbox;
+        this.unread = connection.memory().newGauge();
         this.meter = counts.meter();
         this.rejections = counts.refusals();
         this.frameRejections = new FrameRejections(meter, rejections);
@@ -100,6 +103,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (message instanceof ByteBuf bytes) meter.add(ServerMetric.CLIENT_BYTES_RECEIVED, bytes.readableBytes());
         super.channelRead(ctx, message);
         noteUnfinished(internalBuffer().readableBytes());
+        unread.set(internalBuffer());
         if (!internalBuffer().isReadable()) connection.backlog().drained();
     }
 
@@ -170,7 +174,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     private boolean mustRead() {
         long queued = noteQueued();
         boolean wasCrowded = isCrowded;
-        isCrowded = limits.isCrowded(queued, clients.queuedBytes());
+        isCrowded = limits.isCrowded(queued, connection.memory().isShort() ? Long.MAX_VALUE : clients.queuedBytes());
         if (isCrowded && !wasCrowded) meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
         if (isCrowded != wasCrowded) connection.reading(!isCrowded && !isQueued);
         return isCrowded || queued > limits.pauseBytes();
@@ -277,7 +281,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         clients.unfinished(grown);
         if (bytes == 0) unfinishedSinceNanos = COMPLETE;
         else if (unfinishedSinceNanos == COMPLETE || grown < 0) unfinishedSinceNanos = lastUsedNanos;
-        if (grown > 0 && clients.unfinishedBytes() > limits.unfinishedBytes()) clients.rejectHeaviest();
+        if (grown > 0) clients.rejectHeaviest(limits.unfinishedBytes());
     }
 
     /// Received bytes that are not processed yet.
@@ -371,11 +375,13 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2;
+        boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2
+                && !connection.memory().isShort();
         if (isQueued && hasRoom && !closing && !connection.isLeaving())
             new UnreadRequests(internalBuffer(), connection, clients, this::hand, outbox::onLoop).goOn();
         closing = true;
         super.channelInactive(ctx);
+        unread.set(0);
         clients.queued(-notedQueuedBytes);
         notedQueuedBytes = 0;
         clients.unfinished(-unfinishedBytes);

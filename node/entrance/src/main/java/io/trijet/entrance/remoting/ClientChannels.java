@@ -3,8 +3,8 @@ package io.trijet.entrance.remoting;
 
 import io.netty.channel.EventLoop;
 import io.trijet.environment.Clock;
+import io.trijet.runtime.buffer.Heaviest;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.concurrent.TimeUnit;
 
@@ -57,12 +57,10 @@ final class ClientChannels {
         assert unfinishedBytes >= 0 : "unfinished frames hold " + unfinishedBytes + " bytes";
     }
 
-    /// Closes the connection that holds most, and not the newest, which may be any client.
-    void rejectHeaviest() {
-        open.stream()
-                .filter(client -> !client.isClosing())
-                .max(Comparator.comparingLong(ClientChannel::unfinishedBytes))
-                .ifPresent(ClientChannel::rejectAsHeaviest);
+    /// If the incomplete frames exceed the limit, closes the connections that hold most.
+    void rejectHeaviest(long limitBytes) {
+        Heaviest.of(open, client -> client.isClosing() ? 0 : client.unfinishedBytes(), unfinishedBytes, limitBytes)
+                .forEach(ClientChannel::rejectAsHeaviest);
     }
 
     long unfinishedBytes() {
@@ -84,10 +82,7 @@ final class ClientChannels {
     void copying(long bytes, long maxBytes) {
         if (copiedBytes > maxBytes)
             copiedBytes = open.stream().mapToLong(ClientChannel::copiedBytes).sum();
-        if (copiedBytes > maxBytes)
-            open.stream()
-                    .max(Comparator.comparingLong(ClientChannel::copiedBytes))
-                    .ifPresent(ClientChannel::overflow);
+        Heaviest.of(open, ClientChannel::copiedBytes, copiedBytes, maxBytes).forEach(ClientChannel::overflow);
         copiedBytes += bytes;
     }
 

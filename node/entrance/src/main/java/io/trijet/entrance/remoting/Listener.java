@@ -16,7 +16,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
-import io.trijet.runtime.SocketWriter;
+import io.trijet.runtime.buffer.ClientPortMemory;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.PortTls;
@@ -41,6 +41,8 @@ import org.slf4j.LoggerFactory;
 /// `open`; `cutOff` does the same while an event loop is blocked, until `restore`.
 public final class Listener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+    /// The heap of a socket with the handlers of the remoting protocol.
+    private static final int CONNECTION_BYTES = 2 << 10;
 
     private final EventLoops loops;
     private final RemotingLimits limits;
@@ -48,6 +50,7 @@ public final class Listener implements AutoCloseable {
     private final PortTls tls;
     private final FrameHandler handler;
     private final Counts counts;
+    private final ClientPortMemory memory;
     private final InFlightLimit inFlight;
     private final Map<EventLoop, ClientChannels> clients = new LinkedHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
@@ -73,6 +76,7 @@ public final class Listener implements AutoCloseable {
         this.tls = tls;
         this.handler = handler;
         this.counts = new Counts(meter, new RejectionLog(LOG, clock));
+        this.memory = new ClientPortMemory(memory, meter, counts.refusals());
         for (var each : loops.group()) {
             var loop = (SingleThreadEventLoop) each;
             clients.put(loop, new ClientChannels(loop, new FairScheduler(clock, FairScheduler.Passes.of(loop)), clock));
@@ -132,7 +136,7 @@ public final class Listener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        if (!admits(channel)) return;
+                        if (!admits(channel) || !memory.open(channel).admitObjects(CONNECTION_BYTES)) return;
                         if (isProxy(channel)) awaitHeader(channel, setUp);
                         else setUp.accept(channel);
                     }
@@ -222,7 +226,6 @@ public final class Listener implements AutoCloseable {
     private void accept(Channel channel, FrameHandler own) {
         var ofLoop = clients.get(channel.eventLoop());
         if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
-        channel.config().setAllocator(SocketWriter.ALLOCATOR);
         var outbox = loops.outbox(channel);
         var connection = new NettyConnection(channel, outbox, inFlight.newWindow());
         connections.add(connection);

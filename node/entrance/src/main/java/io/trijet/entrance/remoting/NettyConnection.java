@@ -8,6 +8,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.runtime.SocketWriter;
+import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.shard.overload.ClientWindow;
 import io.trijet.shard.overload.SendBacklog;
 import java.lang.foreign.MemorySegment;
@@ -27,9 +28,12 @@ import org.slf4j.LoggerFactory;
 final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
     private static final Duration LINGERS = Duration.ofSeconds(1);
+    /// A response up to this size changes threads on the heap, where its request took as much.
+    private static final int SMALL_BYTES = 512;
 
     private final Channel channel;
     private final SocketWriter outbox;
+    private final ConnectionMemory memory;
     private final Address remote;
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private final SendBacklog backlog = new SendBacklog();
@@ -40,6 +44,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         this.window = window;
         this.channel = channel;
         this.outbox = outbox;
+        this.memory = ConnectionMemory.of(channel);
+        outbox.countIn(memory::addBuffers);
         this.remote = ProxyHeader.clientOf(channel);
     }
 
@@ -52,6 +58,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     public void push(MemorySegment bytes) {
         if (channel.eventLoop().inEventLoop()) {
             add(bytes);
+        } else if (bytes.byteSize() > SMALL_BYTES) {
+            handOver(bytes, List.of());
         } else {
             var copy = copyOf(bytes);
             outbox.onLoop(() -> add(copy));
@@ -62,10 +70,33 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         if (channel.eventLoop().inEventLoop()) {
             pushHere(head, body, whenDone);
+        } else if (!SocketWriter.borrows(body)) {
+            handOver(head, body);
+            whenDone.run();
         } else {
             var copy = copyOf(head);
             outbox.onLoop(() -> pushHere(copy, body, whenDone));
         }
+    }
+
+    /// Passes a copy to the loop in a counted buffer: one pass of another loop may produce thousands.
+    private void handOver(MemorySegment head, List<MemorySegment> body) {
+        int size = Math.toIntExact(head.byteSize()
+                + body.stream().mapToLong(MemorySegment::byteSize).sum());
+        if (!memory.addBuffers(size)) {
+            memory.addBuffers(-size);
+            return;
+        }
+        var copy = channel.alloc().ioBuffer(size).writeBytes(head.asByteBuffer());
+        for (var part : body) copy.writeBytes(part.asByteBuffer());
+        outbox.onLoop(() -> {
+            memory.addBuffers(-size);
+            try {
+                add(MemorySegment.ofBuffer(copy.nioBuffer()));
+            } finally {
+                copy.release();
+            }
+        });
     }
 
     private void pushHere(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
@@ -75,7 +106,7 @@ final class NettyConnection implements Connection, SendBacklog.Source {
 
     /// False if the bytes are dropped, and all that follow them.
     private boolean add(MemorySegment bytes) {
-        if (!hasRoom.test(bytes.byteSize())) return false;
+        if (memory.isClosing() || !hasRoom.test(bytes.byteSize())) return false;
         outbox.add(bytes);
         return true;
     }
@@ -149,6 +180,10 @@ final class NettyConnection implements Connection, SendBacklog.Source {
 
     private void closeSocket() {
         var _ = channel.close();
+    }
+
+    ConnectionMemory memory() {
+        return memory;
     }
 
     ClientWindow window() {

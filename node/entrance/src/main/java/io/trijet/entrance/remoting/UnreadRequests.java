@@ -4,6 +4,7 @@ package io.trijet.entrance.remoting;
 import io.netty.buffer.ByteBuf;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameHead;
+import io.trijet.runtime.buffer.BufferGauge;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 /// dropped: their client may have repeated them elsewhere. Owned by the connection's loop.
 final class UnreadRequests implements FairScheduler.Client {
     private final ByteBuf bytes;
+    private final BufferGauge retained;
     private final NettyConnection connection;
     private final ClientChannels clients;
     private final Consumer<ByteBuf> handler;
@@ -32,6 +34,8 @@ final class UnreadRequests implements FairScheduler.Client {
         this.handler = handler;
         this.loop = loop;
         clients.unfinished(bytes.capacity());
+        retained = connection.memory().newGauge();
+        retained.set(unread);
     }
 
     @Override
@@ -48,6 +52,7 @@ final class UnreadRequests implements FairScheduler.Client {
                     .isPresent()) handler.accept(frame);
         }
         clients.unfinished(-bytes.capacity());
+        retained.set(0);
         bytes.release();
     }
 

@@ -11,6 +11,7 @@ import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /// A `GrpcPort` on loopback with small limits, and a clock that the test moves.
 final class TransportRig implements Clock, AutoCloseable {
@@ -39,6 +42,7 @@ final class TransportRig implements Clock, AutoCloseable {
     static final int CALLS = 300;
 
     final CountingMeter meter = new CountingMeter();
+    final MemoryBudget memory = MemoryBudget.standard();
     final GrpcPort port;
     final GrpcTls tls;
     private final AtomicLong nanos = new AtomicLong();
@@ -70,9 +74,8 @@ final class TransportRig implements Clock, AutoCloseable {
         var nodeTls = NodeTls.open(settings, meter);
         closers.add(nodeTls::close);
         tls = new GrpcTls(nodeTls, List.of("localhost"));
-        port = new GrpcPort(loops, service, tls, new GrpcLimits(limits, 2 * MIB, CALLS, CALLS), this, meter);
-        var listener = new Listener(
-                loops, limits, () -> 10_000, PortTls.OFF, (_, _) -> {}, this, meter, MemoryBudget.standard());
+        port = new GrpcPort(loops, service, tls, new GrpcLimits(limits, 2 * MIB, CALLS, CALLS), this, meter, memory);
+        var listener = new Listener(loops, limits, () -> 10_000, PortTls.OFF, (_, _) -> {}, this, meter, memory);
         closers.add(listener::close);
         address = port.listen(listener, new Address("127.0.0.1", 0));
     }
@@ -128,6 +131,11 @@ final class TransportRig implements Clock, AutoCloseable {
     @Override
     public void close() {
         closers.reversed().forEach(Runnable::run);
-        loops.close();
+        port.shut();
+        try (loops) {
+            Awaitility.await("all memory to be returned")
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> Stream.of(MemoryShare.values()).allMatch(share -> memory.usedBytes(share) == 0));
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Metric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -53,6 +54,7 @@ class ListenerTest {
     private static final int FRAME_LIMIT = 4096;
 
     private final CountingMeter meter = new CountingMeter();
+    private final MemoryBudget memory = MemoryBudget.standard();
     private final EventLoops loops = new EventLoops(1, new SystemClock(), 10, _ -> {});
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private volatile FrameHandler handler = this::echo;
@@ -67,7 +69,7 @@ class ListenerTest {
             (frame, from) -> handler.received(frame, from),
             new SystemClock(),
             meter,
-            MemoryBudget.standard());
+            memory);
 
     private static RemotingLimits limits() {
         return new RemotingLimits(
@@ -663,6 +665,30 @@ class ListenerTest {
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> meter.count(ServerMetric.CLIENT_READING_PAUSED) > 0);
         assertThat(socket.getInputStream().readNBytes(300 * 64 * 1024)).hasSize(300 * 64 * 1024);
+    }
+
+    @Test
+    void large_pushes_from_other_threads_wait_in_counted_buffers() throws Exception {
+        var connected = new LinkedBlockingQueue<Connection>();
+        var goesOn = new CountDownLatch(1);
+        handler = (_, connection) -> {
+            connected.add(connection);
+            await(goesOn);
+        };
+        var socket = connect();
+        socket.getOutputStream().write(frame("hello"));
+        var connection = connected.take();
+        var text = "x".repeat(20_000);
+        var response = MemorySegment.ofArray(frame(text));
+
+        connection.push(response);
+        connection.push(response.asSlice(0, 9), List.of(response.asSlice(9)), () -> received.add("given back"));
+
+        assertThat(memory.usedBytes(MemoryShare.NETWORK)).isEqualTo(2 * response.byteSize());
+        assertThat(received).containsExactly("given back");
+        goesOn.countDown();
+        assertThat(List.of(readFrame(socket), readFrame(socket))).containsOnly(text);
+        Awaitility.await().until(() -> memory.usedBytes(MemoryShare.NETWORK) == 0);
     }
 
     @Test

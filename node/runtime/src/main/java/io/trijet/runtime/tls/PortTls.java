@@ -4,6 +4,7 @@ package io.trijet.runtime.tls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.trijet.runtime.buffer.CountedTls;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -52,6 +53,6 @@ public final class PortTls {
     }
 
     private SslHandler handler(Supplier<SslContext> context, Channel channel) {
-        return context.get().newHandler(channel.alloc(), executor);
+        return CountedTls.of(context.get(), channel, executor);
     }
 }

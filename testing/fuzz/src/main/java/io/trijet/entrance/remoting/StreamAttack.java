@@ -7,11 +7,13 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Clock;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.runtime.Outboxes;
+import io.trijet.runtime.buffer.ClientPortMemory;
 import io.trijet.runtime.text.RejectionLog;
 import io.trijet.shard.overload.InFlightLimit;
 import io.trijet.world.RecordingMeter;
@@ -78,6 +80,8 @@ public final class StreamAttack implements FuzzTarget {
             FrameCodec.decode(frame, Limits.DEFAULT);
         };
         var clients = new ClientChannels(channel.eventLoop(), shortTurns(channel.eventLoop()), STANDING);
+        var memory = MemoryBudget.standard();
+        new ClientPortMemory(memory, counts.meter(), counts.refusals()).open(channel);
         var connection =
                 new NettyConnection(channel, outbox, new InFlightLimit(STANDING, MemoryBudget.standard()).newWindow());
         channel.pipeline().addLast(new ClientChannel(LIMITS, handler, clients, connection, outbox, counts));
@@ -90,6 +94,7 @@ public final class StreamAttack implements FuzzTarget {
         channel.checkException();
         if (clients.unfinishedBytes() != 0)
             throw new AssertionError(clients.unfinishedBytes() + " bytes are still counted");
+        if (memory.usedBytes(MemoryShare.NETWORK) != 0) throw new AssertionError("a buffer is still counted");
         return new Outcome(frames, isOpen);
     }
 

@@ -61,7 +61,25 @@ final class NodeOptionsTest {
     @Test
     void whoever_starts_nodes_is_given_their_heap_and_keeps_its_own() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "2g"), "up");
-        assertThat(run.lines()).contains("options= -Xmx2g").doesNotContain("-Xmx2g");
+        assertThat(run.lines())
+                .contains("options=-XX:MaxDirectMemorySize=4g  -Xmx2g")
+                .doesNotContain("-Xmx2g");
+    }
+
+    @Test
+    void direct_memory_is_twice_the_heap_unless_the_operator_sets_it() throws Exception {
+        assertThat(directMemory("")).isEqualTo(2 * mebibytes(Map.of()) + "m");
+        assertThat(directMemory("-Xmx1g -Xmx3g")).isEqualTo("6g");
+        assertThat(directMemory("-XX:MaxDirectMemorySize=5g -Xmx1g")).isEqualTo("5g");
+    }
+
+    private String directMemory(String options) throws Exception {
+        var option = "-XX:MaxDirectMemorySize=";
+        return checkout.run(Map.of("TRIJET_NODE_OPTIONS", options), "server").lines().stream()
+                .filter(line -> line.startsWith(option))
+                .toList()
+                .getLast()
+                .substring(option.length());
     }
 
     @Test

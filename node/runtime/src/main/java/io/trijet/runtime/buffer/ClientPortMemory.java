@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.buffer;
+
+import io.netty.channel.Channel;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Meter;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.text.RejectionLog;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The memory of a node's client connections, over both protocols and all event loops. Thread-safe.
+///
+/// Their objects count in the share `CLIENTS`, and a connection that does not fit is closed. Their buffers count in
+/// `NETWORK`: from three quarters of it, clients with unread responses wait; above it, the connections that hold most
+/// are closed. Their loops free that memory a little later, and until then all connections read very little.
+public final class ClientPortMemory {
+    /// A connection that holds no more is only closed as one of the heaviest.
+    private static final int LIGHT_BYTES = 8 << 10;
+
+    private final MemoryAccount objects;
+    private final MemoryAccount buffers;
+    private final long guaranteedObjectBytes;
+    private final long limitBytes;
+    private final Meter meter;
+    private final RejectionLog rejections;
+    private final ThrottledReads reads = new ThrottledReads(this::isExceeded);
+    private final Set<ConnectionMemory> open = ConcurrentHashMap.newKeySet();
+
+    /// The buffers of the connections that are not being closed.
+    private final AtomicLong stayingBytes = new AtomicLong();
+
+    public ClientPortMemory(MemoryBudget budget, Meter meter, RejectionLog rejections) {
+        objects = budget.open(MemoryShare.CLIENTS);
+        buffers = budget.open(MemoryShare.NETWORK);
+        guaranteedObjectBytes = MemoryShare.CLIENTS.reservedBytes(budget.heapBytes());
+        limitBytes = budget.limitBytes(MemoryShare.NETWORK);
+        this.meter = meter;
+        this.rejections = rejections;
+    }
+
+    /// Opens the account of a new connection, which `ConnectionMemory.of` then finds.
+    public ConnectionMemory open(Channel channel) {
+        channel.config().setAllocator(BufferPool.ALLOCATOR).setRecvByteBufAllocator(reads);
+        var connection = new ConnectionMemory(this, channel);
+        channel.attr(ConnectionMemory.KEY).set(connection);
+        open.add(connection);
+        channel.closeFuture().addListener(_ -> {
+            open.remove(connection);
+            connection.closed();
+        });
+        return connection;
+    }
+
+    boolean isShort() {
+        return stayingBytes.get() > limitBytes / 4 * 3;
+    }
+
+    private boolean isExceeded() {
+        return buffers.heldBytes() > limitBytes;
+    }
+
+    /// Registrations cannot take all room: an operator's commands need connections too.
+    boolean admitsObjects(Channel channel, long bytes) {
+        if (objects.hasRoom(bytes) || objects.heldBytes() + bytes <= guaranteedObjectBytes) return true;
+        meter.add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
+        rejections.rejected("client connection rejected", channel.remoteAddress(), objects.reject());
+        return false;
+    }
+
+    void addObjects(long bytes) {
+        objects.reserve(bytes);
+    }
+
+    void addBuffers(long bytes) {
+        buffers.reserve(bytes);
+    }
+
+    void addStaying(long bytes) {
+        stayingBytes.addAndGet(bytes);
+    }
+
+    /// If the loops are far behind with closing the heaviest, the connection that grew cannot wait for that.
+    void grew(ConnectionMemory connection) {
+        if (stayingBytes.get() > limitBytes) evictHeaviest();
+        if (buffers.heldBytes() > limitBytes / 4 * 5 && connection.stayingBytes() > LIGHT_BYTES) evict(connection);
+    }
+
+    private synchronized void evictHeaviest() {
+        Heaviest.of(open, ConnectionMemory::stayingBytes, stayingBytes.get(), limitBytes)
+                .forEach(this::evict);
+    }
+
+    private void evict(ConnectionMemory connection) {
+        if (connection.evict())
+            rejections.rejected("client connection closed", connection.channel().remoteAddress(), buffers.reject());
+    }
+}

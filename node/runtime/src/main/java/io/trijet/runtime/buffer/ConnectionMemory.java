@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.buffer;
+
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import java.util.Objects;
+
+/// What one client connection holds of the `ClientPortMemory`.
+///
+/// Its objects are counted on its loop, and released when it closes. Any thread counts buffers, and whoever has counted
+/// one subtracts it again, also after the connection has closed.
+public final class ConnectionMemory {
+    static final AttributeKey<ConnectionMemory> KEY = AttributeKey.valueOf(ConnectionMemory.class.getName());
+
+    private final ClientPortMemory all;
+    private final Channel channel;
+    private long objectBytes;
+
+    // Written under this object's lock.
+    private long bufferBytes;
+    private volatile boolean isClosing;
+
+    ConnectionMemory(ClientPortMemory all, Channel channel) {
+        this.all = all;
+        this.channel = channel;
+    }
+
+    public static ConnectionMemory of(Channel client) {
+        return Objects.requireNonNull(client.attr(KEY).get(), "not a client connection");
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    /// Returns false, and closes the connection, if the heap has no room for the objects.
+    public boolean admitObjects(long bytes) {
+        if (isClosing) return false;
+        if (!all.admitsObjects(channel, bytes)) {
+            evict();
+            return false;
+        }
+        objectBytes += bytes;
+        all.addObjects(bytes);
+        return true;
+    }
+
+    void releaseObjects(long bytes) {
+        long released = Math.min(bytes, objectBytes);
+        objectBytes -= released;
+        all.addObjects(-released);
+    }
+
+    /// The buffers grew, or shrank (negative). False once the connection is closing, and must add no more.
+    public boolean addBuffers(long bytes) {
+        if (bytes != 0) count(bytes);
+        if (bytes > 0) all.grew(this);
+        return !isClosing;
+    }
+
+    private synchronized void count(long bytes) {
+        bufferBytes += bytes;
+        assert bufferBytes >= 0 : "a connection's buffers hold " + bufferBytes + " bytes";
+        all.addBuffers(bytes);
+        if (!isClosing) all.addStaying(bytes);
+    }
+
+    /// For one buffer that changes its size.
+    public BufferGauge newGauge() {
+        return new BufferGauge(this::addBuffers);
+    }
+
+    /// True while the buffers of all connections are near their limit.
+    public boolean isShort() {
+        return all.isShort();
+    }
+
+    public boolean isClosing() {
+        return isClosing;
+    }
+
+    synchronized long stayingBytes() {
+        return isClosing ? 0 : bufferBytes;
+    }
+
+    /// Closes past all handlers, which would first try to send what is queued. False if it is closing already.
+    boolean evict() {
+        if (!beginClosing()) return false;
+        channel.eventLoop().execute(() -> {
+            var first = channel.pipeline().firstContext();
+            var _ = first == null ? channel.close() : first.close();
+        });
+        return true;
+    }
+
+    private synchronized boolean beginClosing() {
+        if (isClosing) return false;
+        isClosing = true;
+        all.addStaying(-bufferBytes);
+        return true;
+    }
+
+    void closed() {
+        beginClosing();
+        releaseObjects(objectBytes);
+    }
+}
