@@ -7,12 +7,15 @@ import com.sun.management.ThreadMXBean;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.SettingsChange;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -32,8 +35,8 @@ class SizeTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /// A cluster of two nodes with so many topics and as many groups, half of which have an offset. Takes no
-    /// checkpoints.
+    /// A cluster of two nodes with so many topics and as many groups, half of which have an offset and a tenth a quota.
+    /// Takes no checkpoints.
     private static final class Filled {
         final TestCluster cluster = new TestCluster(
                 ReplicationMode.SYNC,
@@ -60,6 +63,7 @@ class SizeTest {
                         from,
                         i -> "{\"groupName\":\"group-" + i + "\"}");
             }
+            for (int i = 0; i < count; i += 10) setQuota(i);
             for (int i = 0; i < count; i += 2) client.send(RequestCode.UPDATE_CONSUMER_OFFSET, progress(i, 1));
             cluster.until(() -> cluster.node(1).shard().state().offsetCount() == count / 2);
         }
@@ -69,6 +73,11 @@ class SizeTest {
             for (var broker : NAMES)
                 done(client.ask(
                         code, Fields.of("bname", broker), TestClient.bytes("{\"" + name + "\":[" + list + "]}")));
+        }
+
+        void setQuota(int group) {
+            var change = new SettingsChange(new TreeMap<>(Map.of("quota-out", "100/s")), List.of());
+            done(client.ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "group:group-" + group), change.encode()));
         }
 
         static Fields progress(int number, long offset) {
@@ -106,6 +115,7 @@ class SizeTest {
                 done(filled.client.sendMessage("new", "a send makes it"));
                 filled.cluster.pass(Duration.ofMillis(10));
             }),
+            new Activity("a new quota", filled -> filled.setQuota(1)),
             new Activity("a lead that is lost and won back", filled -> {
                 filled.promote(1);
                 filled.promote(0);

@@ -5,21 +5,24 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.shard.state.SettingsTable;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The quotas of all users, clients, topics and consumer groups. Immutable.
+/// The quotas of all users, clients, topics and consumer groups. Thread-safe.
 ///
 /// An entity without its own quota of a kind gets that of `*`, applied to each entity separately.
-record QuotaTable(Map<SettingScope, Limits> limits) {
-    private static final Set<Kind> KINDS =
-            Arrays.stream(Kind.values()).filter(Kind::hasQuotas).collect(Collectors.toUnmodifiableSet());
-    static final QuotaTable EMPTY = new QuotaTable(Map.of());
+/// Quotas are parsed at their first use, so the cost of a change does not grow with their number.
+final class QuotaTable {
+    static final QuotaTable EMPTY = new QuotaTable(SettingsTable.EMPTY);
+
+    private final SettingsTable settings;
+    /// The quotas of `*`, for each kind of entity that has any quotas.
+    private final Map<Kind, Limits> defaults = new EnumMap<>(Kind.class);
+    /// Has only scopes that the settings have.
+    private final Map<SettingScope, Limits> parsed = new ConcurrentHashMap<>();
 
     /// The quotas of one user, client or topic.
     record Limits(Map<QuotaKind, Long> values) {
@@ -33,48 +36,37 @@ record QuotaTable(Map<SettingScope, Limits> limits) {
         }
     }
 
-    QuotaTable {
-        limits = Map.copyOf(limits);
+    QuotaTable(SettingsTable settings) {
+        this.settings = settings;
+        for (var kind : Kind.values())
+            if (kind.hasQuotas() && settings.hasAny(kind))
+                defaults.put(kind, read(settings.of(new SettingScope(kind, SettingScope.ALL)), Map.of()));
     }
 
-    /// As the replicated settings have them. A value that cannot be read was written by a later version, and does not
-    /// count.
-    static QuotaTable of(SettingsTable settings) {
-        var general = new EnumMap<Kind, Map<QuotaKind, Long>>(Kind.class);
-        for (var kind : KINDS) general.put(kind, read(settings.of(general(kind))));
-        var limits = new HashMap<SettingScope, Limits>();
-        for (var text : settings.scopes()) {
-            var scope = SettingScope.parse(text);
-            if (scope.isEmpty() || !KINDS.contains(scope.get().kind())) continue;
-            var values = new EnumMap<QuotaKind, Long>(QuotaKind.class);
-            values.putAll(general.getOrDefault(scope.get().kind(), Map.of()));
-            values.putAll(read(settings.of(scope.get())));
-            if (!values.isEmpty()) limits.put(scope.get(), new Limits(values));
-        }
-        return new QuotaTable(limits);
-    }
-
-    private static Map<QuotaKind, Long> read(Map<String, String> settings) {
-        var found = new EnumMap<QuotaKind, Long>(QuotaKind.class);
+    /// A value that cannot be read was written by a later version, and does not count.
+    private static Limits read(Map<String, String> texts, Map<QuotaKind, Long> inherited) {
+        var found = new HashMap<>(inherited);
         for (var kind : QuotaKind.values()) {
-            var text = settings.get(kind.key());
+            var text = texts.get(kind.key());
             if (text != null && kind.fault(text).isEmpty()) found.put(kind, kind.parse(text));
         }
-        return found;
-    }
-
-    private static SettingScope general(Kind kind) {
-        return new SettingScope(kind, SettingScope.ALL);
+        return new Limits(found);
     }
 
     boolean isEmpty() {
-        return limits.isEmpty();
+        return defaults.isEmpty();
     }
 
     /// Null if nothing limits it.
     @Nullable
     Limits of(SettingScope scope) {
-        var own = limits.get(scope);
-        return own == null ? limits.get(general(scope.kind())) : own;
+        var general = defaults.get(scope.kind());
+        if (general == null) return null;
+        var limits = parsed.get(scope);
+        if (limits == null) {
+            var own = settings.of(scope);
+            limits = own.isEmpty() ? general : parsed.computeIfAbsent(scope, _ -> read(own, general.values()));
+        }
+        return limits.values().isEmpty() ? null : limits;
     }
 }

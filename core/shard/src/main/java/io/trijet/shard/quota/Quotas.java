@@ -72,10 +72,9 @@ public final class Quotas {
     private void set(SettingsTable settings) {
         if (held.isClosed() || settings.equals(read)) return;
         read = settings;
-        var changed = QuotaTable.of(settings);
-        if (changed.equals(table)) return;
-        table = changed;
-        held.release();
+        boolean hadQuotas = !table.isEmpty();
+        table = new QuotaTable(settings);
+        if (hadQuotas) held.release();
     }
 
     /// The node is about to stop: what is held back goes on now, and nothing more is.

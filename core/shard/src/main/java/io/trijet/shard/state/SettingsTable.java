@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Immutable and thread-safe. The version increases with each change and is the same on all members. A node preserves
 /// unknown keys, which a node of a later version has set.
 public final class SettingsTable {
-    static final SettingsTable EMPTY = new SettingsTable(NestedMap.empty(StateSizes.TEXTS), 0);
+    public static final SettingsTable EMPTY = new SettingsTable(NestedMap.empty(StateSizes.TEXTS), 0);
 
     private final NestedMap<String, String> values;
     private final long version;
@@ -39,6 +39,13 @@ public final class SettingsTable {
     /// Those that have a value, written as `SettingScope` does, sorted.
     public Collection<String> scopes() {
         return values.names();
+    }
+
+    /// Whether any scope of this kind has a value.
+    public boolean hasAny(SettingScope.Kind kind) {
+        var prefix = new SettingScope(kind, "").toString();
+        var following = values.byName().map().tailMap(prefix);
+        return !following.isEmpty() && following.firstKey().startsWith(prefix);
     }
 
     /// What is set for this scope itself, by key.
