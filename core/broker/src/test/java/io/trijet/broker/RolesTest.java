@@ -12,6 +12,8 @@ import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.config.AccessMode;
@@ -21,6 +23,8 @@ import java.io.IOException;
 import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Users that may do what their roles may, on three nodes.
@@ -32,7 +36,7 @@ final class RolesTest {
 
     private static TestCluster start(int level) {
         var access = new AccessSettings(
-                AccessMode.ENFORCING, UserSecrets.sealedWith(new byte[32]), Optional.of(ADMIN), false, 10);
+                AccessMode.ENFORCING, UserSecrets.sealedWith(new byte[32]), Optional.of(ADMIN), false, 1_000);
         var cluster = new TestCluster(ReplicationMode.RAFT, 3, settings -> settings.with(access));
         try {
             for (var node : cluster.nodes) FeatureLevel.begin(node.machine.disk(), level);
@@ -94,6 +98,35 @@ final class RolesTest {
 
         assertThat(give("").code()).isZero();
         assertThat(sends("dev-a")).containsExactly(ResponseCode.NO_PERMISSION);
+    }
+
+    @Test
+    @Tag("long")
+    void a_list_that_repeats_a_role_beyond_the_frame_limit_is_rejected() {
+        var admin = client(cluster, 0, ADMIN);
+        var entries = IntStream.range(0, 1_000)
+                .mapToObj(i -> AclInfo.entry("Topic:" + "t".repeat(100) + i, List.of("Pub"), List.of(), "Allow"))
+                .toList();
+        admin.ask(
+                RequestCode.AUTH_CREATE_ACL,
+                Fields.of("subject", "Role:staff"),
+                new AclInfo(new Acl("any", entries, List.of())).encode());
+        for (int i = 0; i < 100; i++) {
+            var user = new UserInfo("u" + i, Optional.of("secret"), Optional.empty(), Optional.empty());
+            admin.ask(RequestCode.AUTH_CREATE_USER, Fields.of("username", user.name()), user.encode());
+            admin.ask(RequestCode.AUTH_GIVE_ROLES, Fields.of("username", user.name(), "roles", "staff"));
+        }
+
+        assertThat(admin.ask(RequestCode.AUTH_LIST_ACL, Fields.NONE).remark()).contains("frame-limit");
+        assertThat(listed(admin, Fields.of("subjectFilter", "u9"))).hasSize(11);
+        assertThat(listed(admin, Fields.of("resourceFilter", "t999"))).hasSize(101);
+        assertThat(listed(admin, Fields.of("ownOnly", "true"))).hasSize(1);
+    }
+
+    private static List<JsonValue> listed(TestClient admin, Fields filter) {
+        return ((JsonValue.Array)
+                        Json.read(admin.ask(RequestCode.AUTH_LIST_ACL, filter).body()))
+                .values();
     }
 
     @Test

@@ -67,7 +67,8 @@ public sealed interface UserRequest extends Request {
                     to("AUTH_LIST_ACL", 3010, NODE, ANY_REPLICA),
                     (in, _) -> new ListAcls(
                             in.text("subjectFilter", "").strip(),
-                            in.text("resourceFilter", "").strip()),
+                            in.text("resourceFilter", "").strip(),
+                            in.flag(ListAcls.OWN_ONLY, false)),
                     cluster(GET)),
             command(
                     to("AUTH_ROTATE_SECRET", RequestCode.AUTH_ROTATE_SECRET, NODE, LEADER),
@@ -152,6 +153,9 @@ public sealed interface UserRequest extends Request {
 
     record DescribeAcl(String user) implements UserRequest {}
 
-    /// Entries whose subject and resource contain the filters.
-    record ListAcls(String subjectFilter, String resourceFilter) implements UserRequest {}
+    /// Entries whose subject and resource contain the filters; if `isOwnOnly`, without those that users inherit.
+    record ListAcls(String subjectFilter, String resourceFilter, boolean isOwnOnly) implements UserRequest {
+        /// Trijet's own field, which RocketMQ and earlier versions ignore.
+        public static final String OWN_ONLY = "ownOnly";
+    }
 }

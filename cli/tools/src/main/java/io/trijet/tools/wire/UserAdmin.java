@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.JsonBody;
@@ -34,7 +35,7 @@ public record UserAdmin(List<Address> nodes) {
 
     /// The same, with their secrets' rotations.
     public List<UserAccount> accounts() throws Failure {
-        return list(RequestCode.AUTH_LIST_USER).stream()
+        return list(RequestCode.AUTH_LIST_USER, Fields.NONE).stream()
                 .map(UserAccount::fromJson)
                 .toList();
     }
@@ -73,7 +74,7 @@ public record UserAdmin(List<Address> nodes) {
 
     /// Of users and of roles, without what a user may do by its roles.
     public List<Acl> acls() throws Failure {
-        return list(RequestCode.AUTH_LIST_ACL).stream()
+        return list(RequestCode.AUTH_LIST_ACL, Fields.of(UserRequest.ListAcls.OWN_ONLY, "true")).stream()
                 .map(acl -> AclInfo.own(
                         AclInfo.userOf(JsonObject.asObject("an ACL", acl).requiredText(SUBJECT)), acl))
                 .filter(acl -> !acl.isEmpty())
@@ -101,8 +102,8 @@ public record UserAdmin(List<Address> nodes) {
         report(RequestCode.AUTH_DELETE_ACL, fields, Response.NO_BODY);
     }
 
-    private List<JsonValue> list(int code) throws Failure {
-        var body = report(code, Fields.NONE, Response.NO_BODY);
+    private List<JsonValue> list(int code, Fields fields) throws Failure {
+        var body = report(code, fields, Response.NO_BODY);
         return body.byteSize() > 0 && Json.read(body) instanceof JsonValue.Array array ? array.values() : List.of();
     }
 

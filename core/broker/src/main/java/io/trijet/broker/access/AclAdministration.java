@@ -2,16 +2,14 @@
 package io.trijet.broker.access;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.protocol.Limits;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.Acl;
-import io.trijet.protocol.access.PolicyEntry;
 import io.trijet.protocol.access.RoleName;
 import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.AclInfo;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -22,7 +20,6 @@ import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateProposals;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /// Changes and describes the policies of users and roles (3006 to 3010), and assigns roles to users (4044). The
@@ -33,11 +30,14 @@ public final class AclAdministration implements Feature {
     private final FeatureLevel level;
     private final Supplier<? extends Catalog> catalog;
     private final StateProposals changes;
+    private final Limits limits;
 
-    public AclAdministration(FeatureLevel level, Supplier<? extends Catalog> catalog, StateProposals changes) {
+    public AclAdministration(
+            FeatureLevel level, Supplier<? extends Catalog> catalog, StateProposals changes, Limits limits) {
         this.level = level;
         this.catalog = catalog;
         this.changes = changes;
+        this.limits = limits;
     }
 
     @Override
@@ -132,33 +132,6 @@ public final class AclAdministration implements Feature {
     }
 
     private void list(UserRequest.ListAcls request, Exchange exchange) {
-        var subjects = new TreeSet<String>();
-        for (var acl : table().acls()) subjects.add(acl.user());
-        for (var given : table().roles()) subjects.add(given.user());
-        var found = subjects.stream()
-                .filter(user -> AclInfo.subjectOf(user).contains(request.subjectFilter()))
-                .map(user -> about(user, request.resourceFilter()))
-                .filter(info -> !info.acl().isEmpty() || !info.ofRoles().isEmpty())
-                .map(AclInfo::toJson)
-                .toList();
-        exchange.answer(found.isEmpty() ? Response.ok() : Response.ok(Json.writeBytes(JsonValue.Array.of(found))));
-    }
-
-    private AclInfo about(String user, String resourceFilter) {
-        var ofRoles = table().aclsOfRoles(user).stream()
-                .map(acl -> about(acl, resourceFilter))
-                .filter(acl -> !acl.isEmpty())
-                .toList();
-        return new AclInfo(about(table().acl(user), resourceFilter), ofRoles);
-    }
-
-    private static Acl about(Acl acl, String resourceFilter) {
-        return new Acl(acl.user(), about(acl.custom(), resourceFilter), about(acl.defaults(), resourceFilter));
-    }
-
-    private static List<PolicyEntry> about(List<PolicyEntry> entries, String resourceFilter) {
-        return entries.stream()
-                .filter(entry -> entry.resource().toString().contains(resourceFilter))
-                .toList();
+        exchange.answer(new AclListing(table(), request).response(limits.frameBytes()));
     }
 }

@@ -73,7 +73,11 @@ final class ClusterFeatures {
                         context,
                         new SecretRotations.Parts(
                                 leadership, machine, state.changes(), cluster.access(), level, router)),
-                new AclAdministration(level, state.catalog(), state.changes()),
+                new AclAdministration(
+                        level,
+                        state.catalog(),
+                        state.changes(),
+                        config.settings().protocol()),
                 new SettingsAdministration(config, machine, state.changes(), level),
                 new RetentionExchange(context, log(services), node.detector(), cluster.retention()),
                 new MemoryExchange(context, log(services), routes.leads(), cluster.memory()),

@@ -77,7 +77,10 @@ public final class AccessTable {
     /// Roles that have policies: others do not exist.
     public SortedSet<String> allRoles() {
         var names = new TreeSet<String>();
-        for (var acl : acls.values()) if (RoleName.isRole(acl.user())) names.add(RoleName.of(acl.user()));
+        for (var subject : acls.map().tailMap(RoleName.asUser("")).keySet()) {
+            if (!RoleName.isRole(subject)) break;
+            names.add(RoleName.of(subject));
+        }
         return names;
     }
 
