@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -20,6 +21,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NameServerSettings;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -289,6 +291,47 @@ class ForeignBrokersTest {
 
         restart();
         assertThat(queues("T")).isEmpty();
+    }
+
+    @Test
+    void registrations_count_in_the_memory_budget_until_their_connection_closes() {
+        cluster.node(0).machine.heap(1 << 20);
+        cluster.start();
+        var memory = cluster.node(0).machine.environment().memory();
+        var old = client();
+        var who = who(OLD, ADDRESS, 0);
+        int share = (int) memory.limitBytes(MemoryShare.CLIENTS);
+        var large = new TopicConfig[] {topic("T".repeat(share / 3), 1), topic("U".repeat(share / 3), 1)};
+        var further = topic("V".repeat(share / 3), 1);
+        assertThat(register(old, who, version(1), large).code()).isZero();
+
+        assertThat(register(old, who, version(2), further).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        var others = memory.open(MemoryShare.CLIENTS);
+        others.set(share);
+        assertThat(register(old, who, version(2), large).code()).as("a renewal").isZero();
+        others.set(0);
+
+        old.hangUp();
+        cluster.until(() -> memory.usedBytes(MemoryShare.CLIENTS) == 0);
+        assertThat(register(client(), who, version(2), further, large[0]).code())
+                .isZero();
+    }
+
+    @Test
+    void the_names_of_lost_brokers_do_not_accumulate() {
+        cluster.start();
+        for (int i = 0; i < 10; i++) {
+            var lost = client();
+            assertThat(register(lost, who("lost-" + i, ADDRESS, 0), version(1)).code())
+                    .isZero();
+            lost.hangUp();
+            cluster.pass(Duration.ofMillis(100));
+        }
+
+        var expected = cluster.node(0).machine.disk().bytes("foreign-brokers");
+        assertThat(TestClient.text(MemorySegment.ofArray(expected)).lines())
+                .contains("lost-9")
+                .hasSizeLessThanOrEqualTo(3);
     }
 
     private void restart() {

@@ -56,8 +56,11 @@ final class ExpectedBrokers {
         return true;
     }
 
-    void add(String name) {
-        if (names.add(name)) write();
+    /// Beyond `maxCount` names, forgets those that are no longer registered.
+    void add(String name, Set<String> registered, int maxCount) {
+        if (!names.add(name)) return;
+        if (names.size() > maxCount) names.retainAll(registered);
+        write();
     }
 
     void remove(String name) {

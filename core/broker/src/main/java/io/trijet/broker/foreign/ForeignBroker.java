@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 ///
 /// Owned by the first shard's lane.
 final class ForeignBroker {
+    /// Heap bytes without the characters of names and addresses; a process includes its broker name.
+    private static final int TOPIC_BYTES = 104, PROCESS_BYTES = 1024;
+
     /// One process, and until when it is alive if nothing more comes of it.
     record BrokerProcess(
             String address,
@@ -36,6 +39,7 @@ final class ForeignBroker {
     final String cluster;
     final TreeMap<Long, BrokerProcess> processes = new TreeMap<>();
     final Map<String, QueueCounts> topics = new HashMap<>();
+    private long topicBytes;
 
     ForeignBroker(String name, String cluster) {
         this.name = name;
@@ -67,7 +71,39 @@ final class ForeignBroker {
     }
 
     void put(String topic, QueueCounts queues) {
-        topics.put(topic, queues);
+        var shared = new QueueCounts(
+                name, queues.readQueues(), queues.writeQueues(), queues.permission(), queues.topicSysFlag());
+        if (topics.put(topic, shared) == null) topicBytes += bytes(topic);
+    }
+
+    void remove(String topic) {
+        if (topics.remove(topic) != null) topicBytes -= bytes(topic);
+    }
+
+    /// The estimated heap of its processes and topics.
+    long bytes() {
+        return topicBytes
+                + processes.values().stream()
+                        .mapToLong(process -> bytes(process.address(), process.haAddress()))
+                        .sum();
+    }
+
+    /// By how much a registration raises `bytes`, at most.
+    long addedBytes(RegisterBroker request) {
+        long added = bytes(request.replica().address(), request.haAddress());
+        var before = processes.get(request.replica().id());
+        if (before != null) added -= bytes(before.address(), before.haAddress());
+        for (var topic : request.topics().topics()) if (!topics.containsKey(topic.name())) added += bytes(topic.name());
+        return added;
+    }
+
+    static long bytes(String topic) {
+        boolean isLatin1 = topic.chars().allMatch(c -> c < 256);
+        return TOPIC_BYTES + (isLatin1 ? 1L : 2L) * topic.length();
+    }
+
+    private static long bytes(String address, String haAddress) {
+        return PROCESS_BYTES + 2L * (address.length() + haAddress.length());
     }
 
     boolean removeProcesses(Predicate<BrokerProcess> gone) {

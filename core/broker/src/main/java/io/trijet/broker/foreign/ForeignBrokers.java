@@ -5,8 +5,12 @@ import io.trijet.broker.foreign.ForeignBroker.BrokerProcess;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.RegistrationRequest.RegisterBroker;
 import io.trijet.protocol.RegistrationRequest.Replica;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.QueueCounts;
@@ -38,12 +42,14 @@ public final class ForeignBrokers {
     private final NodeConfig config;
     private final Clock clock;
     private final ExpectedBrokers expected;
+    private final MemoryAccount memory;
     private final SortedMap<String, ForeignBroker> brokers = new TreeMap<>();
 
     public ForeignBrokers(NodeConfig config, Environment environment) throws IOException {
         this.config = config;
         clock = environment.clock();
         expected = new ExpectedBrokers(environment.disk(), clock);
+        memory = environment.memory().open(MemoryShare.CLIENTS);
     }
 
     /// Whether all expected brokers are registered; until then no routes are served.
@@ -57,13 +63,26 @@ public final class ForeignBrokers {
         expected.await();
     }
 
-    /// Returns why the registration is rejected; empty on success. What the broker reported earlier and omits now
+    /// Returns the rejection of the registration; empty on success. What the broker reported earlier and omits now
     /// is kept.
-    Optional<String> register(RegisterBroker request, Connection connection) {
+    Optional<Response> register(RegisterBroker request, Connection connection) {
         var replica = request.replica();
         var fault = fault(request);
-        if (fault.isPresent()) return fault;
-        var broker = brokers.computeIfAbsent(replica.broker(), name -> new ForeignBroker(name, replica.cluster()));
+        if (fault.isPresent()) return Optional.of(Response.reject(ResponseCode.SYSTEM_ERROR, fault.get()));
+        var broker = brokers.getOrDefault(replica.broker(), new ForeignBroker(replica.broker(), replica.cluster()));
+        long addedBytes = broker.addedBytes(request);
+        if (addedBytes > 0 && !memory.hasRoom(addedBytes)) {
+            return Optional.of(Response.reject(ResponseCode.SYSTEM_BUSY, memory.reject()));
+        }
+        brokers.put(broker.name, broker);
+        update(broker, request, connection);
+        expected.add(broker.name, brokers.keySet(), config.limits().count(Limit.MAX_FOREIGN_BROKERS));
+        account();
+        return Optional.empty();
+    }
+
+    private void update(ForeignBroker broker, RegisterBroker request, Connection connection) {
+        var replica = request.replica();
         broker.processes.entrySet().removeIf(one -> one.getKey() != replica.id() && isAt(replica, one.getValue()));
         var version = request.topics().version();
         long timeoutNanos = Math.clamp(request.timeoutMillis(), 1, MAX_TIMEOUT_MILLIS) * 1_000_000;
@@ -80,8 +99,10 @@ public final class ForeignBrokers {
                 .isPresent();
         if (!isSame && broker.isDecisive(request))
             for (var topic : request.topics().topics()) broker.put(topic, replica.id() != 0);
-        expected.add(replica.broker());
-        return Optional.empty();
+    }
+
+    private void account() {
+        memory.set(brokers.values().stream().mapToLong(ForeignBroker::bytes).sum());
     }
 
     private static boolean isAt(Replica replica, BrokerProcess process) {
@@ -175,9 +196,11 @@ public final class ForeignBrokers {
         var known = brokers.get(replica.broker());
         if (known == null) return;
         known.removeProcesses(process -> isAt(replica, process));
-        if (!known.processes.isEmpty()) return;
-        brokers.remove(replica.broker());
-        expected.remove(replica.broker());
+        if (known.processes.isEmpty()) {
+            brokers.remove(replica.broker());
+            expected.remove(replica.broker());
+        }
+        account();
     }
 
     /// Forgets processes that were silent for too long, and returns the broker names that have lost one.
@@ -195,6 +218,7 @@ public final class ForeignBrokers {
         var lost = new ArrayList<String>();
         for (var broker : brokers.values()) if (broker.removeProcesses(gone)) lost.add(broker.name);
         brokers.values().removeIf(broker -> broker.processes.isEmpty());
+        account();
         return lost;
     }
 
@@ -203,9 +227,15 @@ public final class ForeignBrokers {
     void setQueues(String topic, List<QueueCounts> queues) {
         for (var counts : queues) {
             var broker = brokers.get(counts.brokerName());
-            if (broker != null && (broker.topics.containsKey(topic) || topicCount() < maxTopics()))
+            if (broker != null && (broker.topics.containsKey(topic) || hasRoomFor(topic))) {
                 broker.put(topic, counts);
+                account();
+            }
         }
+    }
+
+    private boolean hasRoomFor(String topic) {
+        return topicCount() < maxTopics() && memory.hasRoom(ForeignBroker.bytes(topic));
     }
 
     private int maxTopics() {
@@ -216,7 +246,8 @@ public final class ForeignBrokers {
     /// clusters.
     public void deleteTopic(String topic, Optional<String> cluster) {
         for (var broker : brokers.values())
-            if (cluster.isEmpty() || cluster.get().equals(broker.cluster)) broker.topics.remove(topic);
+            if (cluster.isEmpty() || cluster.get().equals(broker.cluster)) broker.remove(topic);
+        account();
     }
 
     public Set<String> names() {

@@ -78,10 +78,10 @@ public final class ForeignRegistration implements Feature {
     private void register(RegisterBroker request, Exchange exchange) {
         var replica = request.replica();
         boolean isNew = brokers.version(replica).isEmpty();
-        var fault = brokers.register(request, exchange.connection());
-        if (fault.isPresent()) {
+        var rejection = brokers.register(request, exchange.connection());
+        if (rejection.isPresent()) {
             context.meter().add(BrokerMetric.FOREIGN_BROKERS_REFUSED, 1);
-            exchange.reject(ResponseCode.SYSTEM_ERROR, fault.get());
+            exchange.answer(rejection.get());
             return;
         }
         watch(exchange.connection());
