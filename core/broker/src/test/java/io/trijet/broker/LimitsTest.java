@@ -56,6 +56,22 @@ class LimitsTest {
     }
 
     @Test
+    void topics_and_groups_beyond_a_lowered_limit_can_still_be_changed() {
+        var client = started();
+        assertThat(create(client, "T", 1).code()).isZero();
+        for (int i = 0; i < 2; i++)
+            assertThat(createGroup(client, "g" + i).code()).isZero();
+        var lower = TestClient.bytes("max-topics=1\nmax-subscription-groups=1");
+        assertThat(client.ask(RequestCode.UPDATE_BROKER_CONFIG, Fields.NONE, lower)
+                        .code())
+                .isZero();
+
+        assertThat(create(client, "T", 2).remark()).isNull();
+        assertThat(createGroup(client, "g0").remark()).isNull();
+        assertThat(create(client, "U", 1).remark()).contains("max-topics is 1");
+    }
+
+    @Test
     void a_topic_has_at_most_as_many_queues_as_the_limit_says() {
         var client = started();
 

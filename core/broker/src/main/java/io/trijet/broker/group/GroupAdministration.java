@@ -133,7 +133,7 @@ public final class GroupAdministration implements Feature {
     }
 
     private void put(List<GroupConfig> configs, long added, Exchange exchange) {
-        if (catalog().groupCount() + added > config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)) {
+        if (added > 0 && catalog().groupCount() + added > config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)) {
             exchange.reject(
                     ResponseCode.SYSTEM_ERROR,
                     "max-subscription-groups = " + config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)

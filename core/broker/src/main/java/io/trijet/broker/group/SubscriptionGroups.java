@@ -163,7 +163,8 @@ public final class SubscriptionGroups {
                 .distinct()
                 .filter(name -> !hasRetryTopic(name))
                 .count();
-        return topics.createdCount() + missing <= config.limits().count(Limit.MAX_TOPICS);
+        return missing == 0
+                || topics.createdCount() + missing <= config.limits().count(Limit.MAX_TOPICS);
     }
 
     private boolean hasRetryTopic(String group) {

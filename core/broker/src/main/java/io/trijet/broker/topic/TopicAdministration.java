@@ -143,7 +143,7 @@ public final class TopicAdministration implements Feature {
             changed.add(joined(each));
         }
         int max = config.limits().count(Limit.MAX_TOPICS);
-        if (created > max) {
+        if (created > Math.max(max, topics.createdCount())) {
             exchange.reject(ResponseCode.SYSTEM_ERROR, "there would be " + created + " topics; max-topics is " + max);
             return;
         }
