@@ -262,9 +262,15 @@ public final class QueueLocks implements Feature {
         return clock.nanos() - renewals.lastNanos(key);
     }
 
+    /// Keeps the catalog's names instead of the request's, so that an entry's size does not depend on their length.
     private void renew(String group, List<MessageQueue> queues) {
         long now = clock.nanos();
-        for (var queue : queues) renewals.renew(new LockKey(group, key(queue)), now);
+        var known = parts.catalog.get().group(group);
+        for (var queue : queues) {
+            var topic = parts.topics.find(queue.topic());
+            var key = topic == null ? key(queue) : new QueueKey(topic.name(), queue.queueId());
+            renewals.renew(new LockKey(known == null ? group : known.name(), key), now);
+        }
     }
 
     private static QueueKey key(MessageQueue queue) {
