@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
+import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
@@ -55,7 +56,8 @@ final class KeptFixture {
     }
 
     private ConsumeQueues openQueues() throws IOException {
-        var opened = ConsumeQueues.open(fixture.context(), new IndexConfig(10, 1 << 20), fixture.failures::add);
+        var opened = ConsumeQueues.open(
+                fixture.context(), new IndexConfig(10, 1 << 20), IndexMemory.standalone(), fixture.failures::add);
         opened.truncateAfter(log.end());
         opened.deleteBelow(log.startPosition());
         return opened;

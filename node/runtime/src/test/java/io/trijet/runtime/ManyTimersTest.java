@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.IndexConfig;
+import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.TimerIndex;
 import io.trijet.storage.index.TimerKey;
 import java.io.IOException;
@@ -60,7 +61,10 @@ final class ManyTimersTest {
             var lane = loops.lane("a");
             long before = heapBytes();
             var context = new StorageContext(disk, lane, clock, new CountingMeter());
-            var index = on(lane, () -> TimerIndex.open(context, IndexConfig.DEFAULT, why -> logger.error("disk", why)));
+            var index = on(
+                    lane,
+                    () -> TimerIndex.open(
+                            context, IndexConfig.DEFAULT, IndexMemory.standalone(), why -> logger.error("disk", why)));
             var random = new Random(1);
             long began = System.nanoTime();
             for (int i = 0; i < COUNT; i += STEP) {

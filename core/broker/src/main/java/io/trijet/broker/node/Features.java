@@ -14,6 +14,7 @@ import io.trijet.broker.timer.TimerDelivery;
 import io.trijet.broker.timer.TimerLog;
 import io.trijet.broker.topic.TopicCreator;
 import io.trijet.broker.transaction.Transactions;
+import io.trijet.shard.index.IndexAdmission;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -121,6 +122,10 @@ final class Features {
                         services.node().cluster().level(),
                         services.traffic(),
                         services.node().site(),
+                        new IndexAdmission(
+                                storage.queues(),
+                                services.node().indexMemory(),
+                                services.context().memory()),
                         new RedriveGuard(
                                 services.leadership(),
                                 storage.log(),

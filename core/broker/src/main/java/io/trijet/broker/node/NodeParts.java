@@ -31,6 +31,7 @@ import io.trijet.shard.route.ShardSelector;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMemory;
 import io.trijet.storage.ScrubPace;
+import io.trijet.storage.index.IndexMemory;
 import java.io.IOException;
 
 /// The objects shared by all shards of one node, grouped by purpose. Each documents its owner; any lane may read.
@@ -47,7 +48,8 @@ public record NodeParts(
         SummedGauges gauges,
         NodeEvents events,
         Backlogs backlogs,
-        ScrubPace scrubPace) {
+        ScrubPace scrubPace,
+        IndexMemory indexMemory) {
     public static NodeParts of(NodeConfig config, NodeClock clock, FailureDetector detector) throws IOException {
         var environment = clock.environment();
         var leads = new ShardLeaders(environment.clock().nanos());
@@ -103,6 +105,7 @@ public record NodeParts(
                 new SummedGauges(environment.meter()),
                 new NodeEvents(environment.clock()),
                 new Backlogs(),
-                new ScrubPace());
+                new ScrubPace(),
+                new IndexMemory(environment.memory()));
     }
 }

@@ -95,7 +95,8 @@ final class ShardAssembly {
                 config.mode() == ReplicationMode.SINGLE ? DamagePolicy.REFUSE : DamagePolicy.REPAIR);
         log.scrubAt(node.scrubPace());
         var arrivals = new MessageArrivals();
-        var indexes = ShardIndexes.open(files, settings.index(), this::transactions, arrivals, ShardAssembly::stop);
+        var indexes = ShardIndexes.open(
+                files, settings.index(), node.indexMemory(), this::transactions, arrivals, ShardAssembly::stop);
         var checkpoints = Checkpoints.open(files, ShardAssembly::stop);
         fitToLog(log, indexes, checkpoints);
         var kept = KeptMessages.open(files, MessageKeys::read);

@@ -26,6 +26,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.Limit;
+import io.trijet.shard.index.IndexAdmission;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.message.MessageWriter;
@@ -58,6 +59,7 @@ public final class SendHandler implements Feature {
             FeatureLevel level,
             TrafficCounters traffic,
             NodeSite site,
+            IndexAdmission indexes,
             RedriveGuard redrives) {}
 
     private final ShardContext context;
@@ -225,6 +227,8 @@ public final class SendHandler implements Feature {
             return;
         }
         var full = writer.rejection((int) bytes);
+        if (full == null && !arrival.isSentBack())
+            full = parts.indexes.rejection(new QueueKey(accept.topic().name(), queueId), drafts, bytes);
         if (full != null) {
             if (!arrival.isSentBack()) rejected.addFull(arrival.isOneWay());
             arrival.exchange.answer(full);

@@ -12,6 +12,7 @@ import io.trijet.storage.LogIdentity;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
+import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.KeptBackup;
@@ -73,7 +74,7 @@ final class KeptBackupTest {
         Node(Disk disk) throws IOException {
             log = open(disk);
             var context = thread.context(disk);
-            queues = ConsumeQueues.open(context, IndexConfig.DEFAULT, LogThread::fail);
+            queues = ConsumeQueues.open(context, IndexConfig.DEFAULT, IndexMemory.standalone(), LogThread::fail);
             queues.topicBegins(QUEUE.topic(), 0, 0);
             var kept = KeptMessages.open(context);
             keeper = new MessageKeeper(context, log, queues, kept, 4096, LogThread::fail);

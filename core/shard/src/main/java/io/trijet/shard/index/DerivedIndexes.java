@@ -72,6 +72,11 @@ public final class DerivedIndexes implements AutoCloseable {
         for (var part : parts) part.index.writeOn();
     }
 
+    /// See `LogIndex.trim`.
+    public void trim() throws IOException {
+        for (var part : parts) part.index.trim();
+    }
+
     /// Forgets every message whose record lies at or above `position`: the log was cut there.
     public void truncateAfter(long position) throws IOException {
         for (var part : parts) part.index.truncateAfter(position);

@@ -2,6 +2,7 @@
 package io.trijet.shard.index;
 
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.shard.state.StateSnapshot;
@@ -9,6 +10,7 @@ import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.kept.KeyReader;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Feeds the key index: a message's unique key and each word of its KEYS, with its topic.
@@ -39,6 +41,13 @@ public final class MessageKeys implements IndexFeeder {
     @Override
     public void add(IndexedMessage message) {
         forEach(message.properties(), key -> add(key, message));
+    }
+
+    /// The number of entries that these messages will have in the index.
+    static long count(List<MessageDraft> drafts) {
+        long[] count = {0};
+        for (var draft : drafts) forEach(draft.properties(), _ -> count[0]++);
+        return count[0];
     }
 
     private static void forEach(MessageProperties properties, Consumer<String> action) {

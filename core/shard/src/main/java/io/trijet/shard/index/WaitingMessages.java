@@ -6,6 +6,7 @@ import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
+import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.TimerIndex;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -21,9 +22,13 @@ public final class WaitingMessages implements IndexFeeder {
     /// Opens what is on the disk. Where nothing is (the log was written by an older version, or the index is
     /// lost) it begins with the first message that the queues have of those that wait.
     public static TimerIndex open(
-            StorageContext context, IndexConfig config, ConsumeQueues queues, Consumer<IOException> failed)
+            StorageContext context,
+            IndexConfig config,
+            IndexMemory memory,
+            ConsumeQueues queues,
+            Consumer<IOException> failed)
             throws IOException {
-        var timers = TimerIndex.open(context, config, failed);
+        var timers = TimerIndex.open(context, config, memory, failed);
         long first = timers.position() == 0 ? first(queues) : 0;
         if (first > 0) timers.resetTo(first);
         return timers;

@@ -189,6 +189,7 @@ public final class Housekeeping {
             chores.forEach(Runnable::run);
             gauge();
             if (isRetentionDue()) retain();
+            sources.indexes.trim();
             if (areIndexesAwaited) for (int i = 0; i < INDEX_PIECES_PER_SECOND; i++) sources.indexes.writeOn();
         } catch (IOException e) {
             throw new UncheckedIOException("housekeeping of " + config.self(), e);

@@ -12,6 +12,7 @@ import io.trijet.shard.transaction.PendingTransactions;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexConfig;
+import io.trijet.storage.index.IndexMemory;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.TimerIndex;
 import java.io.IOException;
@@ -27,15 +28,16 @@ public record ShardIndexes(
     public static ShardIndexes open(
             StorageContext context,
             IndexConfig config,
+            IndexMemory memory,
             Supplier<PendingTransactions.Settings> transactionSettings,
             QueueListener arrivals,
             Consumer<IOException> failed)
             throws IOException {
-        var queues = ConsumeQueues.open(context, config, failed);
-        var keys = KeyIndex.open(context, config, failed);
+        var queues = ConsumeQueues.open(context, config, memory, failed);
+        var keys = KeyIndex.open(context, config, memory, failed);
         var transactions =
                 PendingTransactions.open(context, transactionSettings, () -> firstHalfMessage(queues), failed);
-        var timers = WaitingMessages.open(context, config, queues, failed);
+        var timers = WaitingMessages.open(context, config, memory, queues, failed);
         // The consume queues are truncated before the indexes that query them.
         var all = List.of(
                 new DerivedIndexes.Part(queues, new QueueFeeder(queues, arrivals)),
@@ -48,7 +50,7 @@ public record ShardIndexes(
     /// The same for a command that changes the files of a node that does not run.
     public static DerivedIndexes openOffline(StorageContext context, Consumer<IOException> failed) throws IOException {
         var transactions = new PendingTransactions.Settings(TransactionLimits.defaults(), 0, Long.MAX_VALUE, 0);
-        return open(context, IndexConfig.DEFAULT, () -> transactions, (_, _, _) -> {}, failed)
+        return open(context, IndexConfig.DEFAULT, IndexMemory.standalone(), () -> transactions, (_, _, _) -> {}, failed)
                 .all();
     }
 

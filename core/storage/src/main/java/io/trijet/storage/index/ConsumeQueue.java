@@ -2,9 +2,6 @@
 package io.trijet.storage.index;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// disk, the newest in memory (RocketMQ: `ConsumeQueue`).
 ///
 /// Owned by `ConsumeQueues`. Invariant: the extents and then the pending entries follow each other without a
-/// gap.
+/// gap. The extents are not held in memory: `QueueRuns` finds them in the runs that the queue `spans`.
 final class ConsumeQueue {
     private final QueueKey key;
-    private final ArrayList<QueueExtent> extents = new ArrayList<>();
-    private final EntryBuffer pending;
+    private final int number;
+    private EntryBuffer pending = EntryBuffer.NONE;
 
     /// Of what the log has. The fields and methods here are about that, unless they say otherwise.
     private long minOffset;
@@ -25,12 +22,17 @@ final class ConsumeQueue {
 
     private long pendingFirst;
     private boolean isNoted;
-    private long knownTo = -1;
 
-    /// `spare`: see `EntryBuffer`.
-    ConsumeQueue(QueueKey key, long nextOffset, ArrayDeque<long[]> spare) {
+    /// The records of the entries in runs lie between these positions of the log. Both are 0 if there are none.
+    private long storedFrom;
+
+    private long storedTo;
+    /// The offset of the first of these entries.
+    private long storedFirst;
+
+    ConsumeQueue(QueueKey key, int number, long nextOffset) {
         this.key = key;
-        this.pending = new EntryBuffer(spare);
+        this.number = number;
         this.minOffset = nextOffset;
         this.pendingFirst = nextOffset;
     }
@@ -39,13 +41,9 @@ final class ConsumeQueue {
         return key;
     }
 
-    /// Sequence of the youngest run that lists this queue, of the runs read at the start so far.
-    long knownTo() {
-        return knownTo;
-    }
-
-    void knownTo(long sequence) {
-        knownTo = sequence;
+    /// Counts the queues in the order in which this process came to know them.
+    int number() {
+        return number;
     }
 
     /// The first offset that can be read, from the log or from what is kept besides.
@@ -87,8 +85,9 @@ final class ConsumeQueue {
         isNoted = noted;
     }
 
-    void append(long queueOffset, QueueEntry entry) {
+    void append(long queueOffset, QueueEntry entry, RowBlocks blocks) {
         if (queueOffset != maxOffset()) beginAt(queueOffset);
+        if (pending.count() == 0) pending = new EntryBuffer(blocks);
         pending.add(entry);
     }
 
@@ -98,46 +97,52 @@ final class ConsumeQueue {
         if (!empty)
             throw new IllegalStateException(
                     "queue " + key + " has offsets " + minOffset + " to " + maxOffset() + ", was given " + queueOffset);
-        extents.clear();
-        pending.cutTo(0);
-        minOffset = queueOffset;
-        pendingFirst = queueOffset;
+        restartAt(queueOffset);
+    }
+
+    /// Forgets all entries.
+    void restartAt(long nextOffset) {
+        storedBetween(0, 0);
+        cutPendingTo(0);
+        minOffset = nextOffset;
+        pendingFirst = nextOffset;
+    }
+
+    private void storedBetween(long from, long to) {
+        storedFrom = from < to ? from : 0;
+        storedTo = from < to ? to : 0;
+    }
+
+    private boolean hasStored() {
+        return storedTo > 0;
+    }
+
+    /// True if the run's line with this queue's key is one of its extents, possibly an empty one.
+    boolean spans(RunFile run) {
+        return run.to() > storedFrom && run.from() < storedTo;
+    }
+
+    private void cutPendingTo(int remaining) {
+        if (remaining < pending.count()) pending.cutTo(remaining);
+        if (remaining == 0) pending = EntryBuffer.NONE;
     }
 
     /// The entry with this offset; null outside `[firstInLog, maxOffset)`.
     @Nullable
-    QueueEntry get(long queueOffset) throws IOException {
+    QueueEntry get(long queueOffset, QueueRuns runs) throws IOException {
         if (queueOffset < minOffset || queueOffset >= maxOffset()) return null;
         if (queueOffset >= pendingFirst) return pending.get((int) (queueOffset - pendingFirst));
-        return extentOf(queueOffset).get(queueOffset);
+        return runs.extentWith(this, queueOffset, storedFrom, storedTo).get(queueOffset);
     }
 
-    private QueueExtent extentOf(long queueOffset) {
-        int low = 0;
-        int high = extents.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (extents.get(middle).firstOffset() <= queueOffset) low = middle;
-            else high = middle - 1;
-        }
-        return extents.get(low);
-    }
-
-    /// Adds the extent of a run that was opened or just written, instead of the first pending entries.
-    void addExtent(QueueExtent extent) {
-        boolean isNewStart = extent.firstOffset() != pendingFirst;
-        if (isNewStart) extents.clear();
-        if (isNewStart || (extents.isEmpty() && minOffset == pendingFirst)) minOffset = extent.firstOffset();
-        extents.add(extent);
-        pendingFirst = extent.end();
-        pending.dropFirst(Math.min(pending.count(), extent.count()));
-    }
-
-    /// Takes over from a run's table how far the queue had come.
-    void reached(long nextOffset) {
-        assert pending.count() == 0 : "queue " + key + " has pending entries";
-        if (extents.isEmpty()) minOffset = nextOffset;
-        pendingFirst = nextOffset;
+    /// A run that was opened or just written has the next `count` entries, which are no longer pending.
+    void stored(RunFile run, int count) {
+        if (count == 0) return;
+        if (!hasStored()) storedFirst = pendingFirst;
+        storedBetween(hasStored() ? storedFrom : run.from(), run.to());
+        pendingFirst += count;
+        if (count < pending.count()) pending.dropFirst(count);
+        else cutPendingTo(0);
     }
 
     /// Writes the pending entries from `first` to `end`, at most a block of them.
@@ -145,60 +150,49 @@ final class ConsumeQueue {
         pending.writeTo(out, first, end, pendingFirst, checksum);
     }
 
-    /// Its extents in these runs, which follow each other.
-    List<QueueExtent> extentsIn(List<RunFile> runs) {
-        return extents.stream().filter(extent -> runs.contains(extent.run())).toList();
-    }
-
-    /// The queue's `maxOffset` when the run began.
-    long offsetBefore(RunFile run) {
-        for (var extent : extents) if (extent.run().from() >= run.from()) return extent.firstOffset();
-        return pendingFirst;
-    }
-
-    /// A merged run has replaced these extents. `extent` may end before they did, if they were the last.
-    void replaceExtents(List<RunFile> runs, QueueExtent extent) {
-        int first = 0;
-        while (first < extents.size() && !runs.contains(extents.get(first).run())) first++;
-        // Entries that retention deleted meanwhile do not come back.
-        if (first == extents.size()) return;
-        extents.removeIf(one -> runs.contains(one.run()));
-        if (first == extents.size()) pendingFirst = extent.end();
-        if (extent.count() > 0) extents.add(first, extent);
-        minOffset = Math.min(minOffset, maxOffset());
+    /// The queue's `maxOffset` when the run began. Reads only older runs.
+    long offsetBefore(RunFile run, QueueRuns runs) throws DamagedRunException {
+        if (run.from() >= storedTo) return pendingFirst;
+        return run.from() <= storedFrom
+                ? storedFirst
+                : runs.extent(this, runs.at(run.from() - 1)).end();
     }
 
     /// True if it has no message in a record at or above `position`.
-    boolean isEmptyFrom(long position) throws IOException {
+    boolean isEmptyFrom(long position, QueueRuns runs) throws IOException {
         if (pending.count() > 0) return pending.record(pending.count() - 1) < position;
-        return extents.isEmpty() || extents.getLast().firstAtOrAbove(position) == pendingFirst;
+        return firstAtOrAbove(position, runs) == pendingFirst;
     }
 
     /// Hides messages whose record lies below `position`. Their entries stay, because the log may be cut
     /// before the record that hid them.
-    void hideBelow(long position) throws IOException {
-        minOffset = Math.max(minOffset, firstAtOrAbove(position));
+    void hideBelow(long position, QueueRuns runs) throws IOException {
+        minOffset = Math.max(minOffset, firstAtOrAbove(position, runs));
     }
 
     /// Ends hiding.
     void showAll() {
-        minOffset = extents.isEmpty() ? pendingFirst : extents.getFirst().firstOffset();
+        minOffset = hasStored() ? storedFirst : pendingFirst;
     }
 
     /// Forgets messages whose record lies below `position`.
-    void deleteBelow(long position) throws IOException {
-        int gone = 0;
-        while (gone < extents.size() && extents.get(gone).run().to() <= position) gone++;
-        extents.subList(0, gone).clear();
-        minOffset = Math.max(minOffset, firstAtOrAbove(position));
+    void deleteBelow(long position, QueueRuns runs) throws IOException {
+        hideBelow(position, runs);
+        if (!hasStored() || position >= storedTo) {
+            storedBetween(0, 0);
+            return;
+        }
+        var oldest = runs.at(position);
+        if (oldest.from() <= storedFrom) return;
+        storedFirst = runs.extent(this, oldest).firstOffset();
+        storedBetween(oldest.from(), storedTo);
     }
 
-    private long firstAtOrAbove(long position) throws IOException {
-        for (var extent : extents) {
-            long first = extent.firstAtOrAbove(position);
-            if (first < extent.end()) return first;
-        }
-        return pendingFirst + pendingBelow(position);
+    private long firstAtOrAbove(long position, QueueRuns runs) throws IOException {
+        if (!hasStored() || position >= storedTo) return pendingFirst + pendingBelow(position);
+        return position <= storedFrom
+                ? storedFirst
+                : runs.extent(this, runs.at(position)).firstAtOrAbove(position);
     }
 
     private int pendingBelow(long position) {
@@ -214,19 +208,27 @@ final class ConsumeQueue {
 
     /// Forgets pending messages whose record lies at or above `position`.
     void truncatePending(long position) {
-        pending.cutTo(pendingBelow(position));
+        cutPendingTo(pendingBelow(position));
         minOffset = Math.min(minOffset, maxOffset());
     }
 
     /// Drops the extent of the youngest run, which is being deleted. Its messages in records below `position`
     /// become pending again.
-    void dropExtent(RunFile run, long position) throws IOException {
-        pending.cutTo(0);
-        if (extents.isEmpty() || !extents.getLast().run().equals(run)) return;
-        var extent = extents.removeLast();
-        pendingFirst = extent.firstOffset();
+    void dropExtent(RunFile run, long position, QueueRuns runs, RowBlocks blocks) throws IOException {
+        cutPendingTo(0);
+        if (!spans(run)) return;
+        var extent = runs.extent(this, run);
         long end = extent.firstAtOrAbove(position);
-        for (long offset = extent.firstOffset(); offset < end; offset++) pending.add(extent.get(offset));
+        storedBetween(storedFrom, run.from());
+        pendingFirst = extent.firstOffset();
+        for (long offset = extent.firstOffset(); offset < end; offset++) append(offset, extent.get(offset), blocks);
+        minOffset = Math.min(minOffset, maxOffset());
+    }
+
+    /// The youngest run, which the queue spans, was replaced by a shorter one with this extent.
+    void shortened(QueueExtent extent) {
+        storedBetween(storedFrom, Math.min(storedTo, extent.run().to()));
+        pendingFirst = extent.end();
         minOffset = Math.min(minOffset, maxOffset());
     }
 }

@@ -3,12 +3,9 @@ package io.trijet.storage.index;
 
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,79 +31,66 @@ public final class ConsumeQueues extends RunIndex {
     private static final String DIRECTORY = "queues";
     private static final int MAGIC = 0x54524A51;
 
-    private final EntryCache cache = new EntryCache();
-    // Iterated in insertion order, which is the log's order.
-    private final Map<QueueKey, ConsumeQueue> queues = new LinkedHashMap<>();
-    private final ArrayDeque<long[]> spare = new ArrayDeque<>();
+    private final EntryCache cache = new EntryCache(() -> memory.allowanceBytes() / 8);
+    private final QueueRuns runs = new QueueRuns(files, cache);
+    private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS);
     private final QueueRanges ranges = new QueueRanges();
-    private final DeletedQueues forgotten = new DeletedQueues(queues, spare, ranges);
-    private final TopicStarts starts = new TopicStarts(queues, spare, ranges);
+    private final KnownQueues queues = new KnownQueues(ranges);
+    private final DeletedQueues forgotten = new DeletedQueues(queues, ranges);
+    private final TopicStarts starts = new TopicStarts(queues, ranges);
     private final OlderOffsets older = new OlderOffsets(forgotten, starts, ranges);
 
-    private List<QueueTable.Line> nextLines = List.of();
-    private List<QueueTable.Line> mergedLines = List.of();
+    private @Nullable PendingQueues nextContent;
+    private TablePages mergedPages = new TablePages();
 
     private long keptFrom;
     /// Entries that are in no file yet.
     private int pending;
 
-    private ConsumeQueues(StorageContext context, RunFiles files, IndexConfig config, Consumer<IOException> failed)
+    private ConsumeQueues(
+            StorageContext context,
+            RunFiles files,
+            IndexConfig config,
+            IndexMemory memory,
+            Consumer<IOException> failed)
             throws IOException {
-        super(context, files, config, EntryLayout.BYTES, failed);
-        long before = -1;
-        for (var run : files.runs()) {
-            learn(run, before);
-            before = run.sequence();
-        }
-        long last = before;
-        queues.values().removeIf(queue -> queue.knownTo() != last);
+        super(context, files, config, memory, EntryLayout.BYTES, failed);
+        runs.load(queues);
         ranges.restart(queues.values());
         for (var deletion : forgotten.deletions().entrySet()) hide(deletion.getKey(), deletion.getValue());
         for (var start : starts.all().entrySet()) hide(start.getKey(), start.getValue());
+        account();
     }
 
     /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the
     /// node must end.
-    public static ConsumeQueues open(StorageContext context, IndexConfig config, Consumer<IOException> failed)
+    public static ConsumeQueues open(
+            StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, QueueTable::dataBytes, failed);
-        return new ConsumeQueues(context, files, config, failed);
-    }
-
-    /// Reads a run's table. A queue that the previous run does not list is a new one, even if older runs have
-    /// one of the same name: that one was forgotten.
-    private void learn(RunFile run, long before) throws IOException {
-        for (var line : QueueTable.read(run.table())) {
-            var queue = queues.get(line.key());
-            if (queue == null || queue.knownTo() != before) {
-                queue = new ConsumeQueue(line.key(), line.firstOffset(), spare);
-                queues.put(line.key(), queue);
-            }
-            queue.knownTo(run.sequence());
-            if (line.count() > 0) queue.addExtent(new QueueExtent(run, line, cache));
-            else queue.reached(line.firstOffset());
-        }
+        return new ConsumeQueues(context, files, config, memory, failed);
     }
 
     @Override
-    RunFile.Content merged(List<RunFile> old) throws IOException {
-        var content = new MergedQueues(queues, old, Long.MAX_VALUE);
-        mergedLines = content.lines();
+    RunFile.Content merged(List<RunFile> old) {
+        var content = new MergedQueues(queues, runs, old, Long.MAX_VALUE);
+        mergedPages = content.pages();
         return content;
     }
 
     @Override
     void replaced(List<RunFile> old, RunFile run) {
-        replaceExtents(old, run, mergedLines);
-        mergedLines = List.of();
+        runs.added(run, mergedPages);
+        runs.dropClosed();
     }
 
-    private void replaceExtents(List<RunFile> runs, RunFile run, List<QueueTable.Line> lines) {
-        for (var line : lines) {
-            var queue = queues.get(line.key());
-            if (queue != null) queue.replaceExtents(runs, new QueueExtent(run, line, cache));
-        }
-        cache.clear();
+    /// True if the queue has had a message, or memory is now set aside for it. Asked on the leader, before a send.
+    public boolean admit(QueueKey key) {
+        if (queues.isKnownOrExpected(key)) return true;
+        if (!memory.hasResidentRoom(KnownQueues.heapBytes(key))) return false;
+        queues.expect(key);
+        account();
+        return true;
     }
 
     /// Sets where the messages are that are kept although the log no longer has them.
@@ -124,7 +108,7 @@ public final class ConsumeQueues extends RunIndex {
     public void append(QueueKey key, long queueOffset, QueueEntry entry) throws IOException {
         var queue = queues.get(key);
         if (queue == null || queueOffset != queue.maxOffset()) queue = begin(key, queue, queueOffset);
-        queue.append(queueOffset, entry);
+        queue.append(queueOffset, entry, blocks);
         ranges.changed(queue);
         pending++;
     }
@@ -137,9 +121,7 @@ public final class ConsumeQueues extends RunIndex {
             if (!isForgottenByLeader(known, queueOffset)) return known;
             pending -= known.pendingCount();
         }
-        var begun = new ConsumeQueue(key, queueOffset, spare);
-        queues.put(key, begun);
-        return begun;
+        return queues.create(key, queueOffset);
     }
 
     /// True if the leader has forgotten the queue before this member did: it then continues at the queue's
@@ -152,6 +134,7 @@ public final class ConsumeQueues extends RunIndex {
     /// until the log no longer has their messages.
     public void topicDeleted(String topic, long at) throws IOException {
         if (at < position) return;
+        queues.topicDeleted(topic);
         forgotten.topicDeleted(topic, at);
         starts.topicDeleted(topic, at);
         hide(topic, at);
@@ -161,7 +144,7 @@ public final class ConsumeQueues extends RunIndex {
     private void hide(String topic, long below) throws IOException {
         try {
             for (var queue : forgotten.queuesOf(topic)) {
-                queue.hideBelow(below);
+                queue.hideBelow(below, runs);
                 ranges.changed(queue);
             }
         } catch (DamagedRunException e) {
@@ -233,7 +216,7 @@ public final class ConsumeQueues extends RunIndex {
 
     private boolean isEmptyFrom(ConsumeQueue queue, long start) throws IOException {
         try {
-            return queue.isEmptyFrom(start);
+            return queue.isEmptyFrom(start, runs);
         } catch (DamagedRunException e) {
             throw discard(e);
         }
@@ -245,20 +228,28 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     @Override
+    long unstoredBytes() {
+        return blocks.usedBytes();
+    }
+
+    @Override
+    void account() {
+        long working = unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + cache.trim() + writerBytes();
+        memory.set(queues.heapBytes() + runs.heapBytes(), working);
+    }
+
+    @Override
     void begin() throws IOException {
         var content = new PendingQueues(queues.values(), config.stepEntries());
         assert content.count() == pending : content.count() + " entries, counted " + pending;
         next.begin(position, pending, content);
-        nextLines = content.lines();
+        nextContent = content;
     }
 
     @Override
     void written(RunFile run) {
-        for (var line : nextLines) {
-            if (line.count() == 0) continue;
-            Objects.requireNonNull(queues.get(line.key())).addExtent(new QueueExtent(run, line, cache));
-        }
-        nextLines = List.of();
+        Objects.requireNonNull(nextContent).moveTo(run, runs);
+        nextContent = null;
         pending -= next.entries();
     }
 
@@ -302,7 +293,7 @@ public final class ConsumeQueues extends RunIndex {
         if (isOlder(queue, queueOffset))
             return older.get(key, queueOffset, 1).stream().findFirst();
         try {
-            return Optional.ofNullable(queue.get(queueOffset));
+            return Optional.ofNullable(queue.get(queueOffset, runs));
         } catch (DamagedRunException e) {
             throw discard(e);
         }
@@ -337,7 +328,7 @@ public final class ConsumeQueues extends RunIndex {
         try {
             for (var queue : queues.values()) {
                 long before = queue.minOffset();
-                queue.deleteBelow(below);
+                queue.deleteBelow(below, runs);
                 if (queue.minOffset() != before) ranges.changed(queue);
             }
         } catch (DamagedRunException e) {
@@ -345,6 +336,7 @@ public final class ConsumeQueues extends RunIndex {
         }
         if (files.wouldDeleteBelow(below)) merger.giveUp();
         files.deleteBelow(below);
+        runs.dropClosed();
     }
 
     /// Marks the damaged run and all later ones to be rebuilt at the next start. The end of each queue at the
@@ -353,8 +345,12 @@ public final class ConsumeQueues extends RunIndex {
         LOG.error("{}", damage.getMessage());
         merger.giveUp();
         var lines = new ArrayList<QueueTable.Line>();
-        for (var queue : queues.values())
-            lines.add(new QueueTable.Line(queue.key(), queue.offsetBefore(damage.run()), 0, 0, 0));
+        try {
+            for (var queue : queues.values())
+                lines.add(new QueueTable.Line(queue.key(), queue.offsetBefore(damage.run(), runs), 0, 0, 0));
+        } catch (DamagedRunException earlier) {
+            return discard(earlier);
+        }
         files.discard(damage.run(), QueueTable.write(lines));
         return damage;
     }
@@ -369,7 +365,8 @@ public final class ConsumeQueues extends RunIndex {
         boolean changed = files.position() > cut;
         while (files.position() > cut) dropLast(cut);
         if (changed) files.fsyncNames();
-        queues.values().removeIf(queue -> queue.maxOffset() == 0);
+        runs.dropClosed();
+        queues.removeIf(queue -> queue.maxOffset() == 0);
         var undeleted = forgotten.truncateAfter(cut);
         starts.truncateAfter(cut);
         pending = queues.values().stream().mapToInt(ConsumeQueue::pendingCount).sum();
@@ -386,13 +383,12 @@ public final class ConsumeQueues extends RunIndex {
 
     private void dropLast(long cut) throws IOException {
         var run = files.runs().getLast();
-        boolean fitsInMemory = run.dataBytes() <= 2L * config.pendingEntries() * EntryLayout.BYTES;
         try {
-            if (run.from() < cut && !fitsInMemory) {
+            if (run.from() < cut && !fitsInMemory(run.dataBytes() / EntryLayout.BYTES)) {
                 shorten(run, cut);
                 return;
             }
-            for (var queue : queues.values()) queue.dropExtent(run, cut);
+            for (var queue : queues.values()) queue.dropExtent(run, cut, runs, blocks);
         } catch (DamagedRunException e) {
             throw discard(e);
         }
@@ -400,21 +396,27 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     private void shorten(RunFile run, long cut) throws IOException {
-        var content = new MergedQueues(queues, List.of(run), cut);
-        replaceExtents(List.of(run), files.shortenLast(cut, content), content.lines());
+        var content = new MergedQueues(queues, runs, List.of(run), cut);
+        var shorter = files.shortenLast(cut, content);
+        runs.added(shorter, content.pages());
+        for (var queue : queues.values()) if (queue.spans(run)) queue.shortened(runs.extent(queue, shorter));
     }
 
     /// Restarts empty at `position` with these queue ends, for a replica that installs a snapshot.
     public void resetTo(long start, SortedMap<QueueKey, Long> maxOffsets) throws IOException {
         merger.giveUp();
         next.giveUp();
-        queues.clear();
+        queues.removeIf(_ -> true);
         pending = 0;
         position = start;
         keptFrom = start;
-        maxOffsets.forEach((key, offset) -> queues.put(key, new ConsumeQueue(key, offset, spare)));
+        maxOffsets.forEach(queues::create);
         older.lookAgain(queues.values());
         ranges.restart(queues.values());
-        files.resetTo(start, new PendingQueues(queues.values(), config.stepEntries()));
+        var content = new PendingQueues(queues.values(), config.stepEntries());
+        files.resetTo(start, content);
+        content.moveTo(files.runs().getLast(), runs);
+        runs.dropClosed();
+        account();
     }
 }

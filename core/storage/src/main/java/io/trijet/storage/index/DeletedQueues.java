@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,14 +27,12 @@ final class DeletedQueues {
     /// Sorts after all keys above and before all queues: no topic's name begins with either.
     private static final QueueKey FIRST_QUEUE = new QueueKey("\"", Integer.MIN_VALUE);
 
-    private final Map<QueueKey, ConsumeQueue> all;
-    private final ArrayDeque<long[]> spare;
+    private final KnownQueues all;
     private final QueueRanges ranges;
 
-    /// `all` has every known queue and the values stored here; `spare`: see `EntryBuffer`.
-    DeletedQueues(Map<QueueKey, ConsumeQueue> all, ArrayDeque<long[]> spare, QueueRanges ranges) {
+    /// `all` has every known queue and the values stored here.
+    DeletedQueues(KnownQueues all, QueueRanges ranges) {
         this.all = all;
-        this.spare = spare;
         this.ranges = ranges;
     }
 
@@ -70,19 +66,13 @@ final class DeletedQueues {
         return known == null ? 0 : known.maxOffset();
     }
 
-    private void remember(QueueKey key, long value) {
-        var known = all.computeIfAbsent(key, _ -> new ConsumeQueue(key, value, spare));
-        known.reached(value);
-        ranges.changed(known);
-    }
-
     /// Remembers every deletion, because the log may be cut between two. Adding the same record again changes
     /// nothing.
     void topicDeleted(String topic, long position) {
         var known = all(DELETED + topic);
         for (var deletion : known.values()) if (deletion.maxOffset() == position) return;
         int number = known.isEmpty() ? 0 : known.lastKey().queueId() + 1;
-        remember(new QueueKey(DELETED + topic, number), position);
+        all.remember(new QueueKey(DELETED + topic, number), position);
     }
 
     /// Position of the last record that deleted the topic; 0 if none is remembered.
@@ -118,12 +108,12 @@ final class DeletedQueues {
     /// Those without a message from there on are to be forgotten.
     List<ConsumeQueue> logBegins(long start) {
         long before = logStart();
-        remember(LOG_START, start);
+        all.remember(LOG_START, start);
         var deletions = all.values().stream()
                 .filter(one -> isDeletion(one.key()) && one.maxOffset() < before)
                 .toList();
         if (deletions.isEmpty()) return List.of();
-        deletions.forEach(this::remove);
+        deletions.forEach(deletion -> all.remove(deletion.key()));
         var topics = deletions.stream().map(DeletedQueues::topicOf).collect(Collectors.toSet());
         return all.values().stream()
                 .filter(one -> topics.contains(one.key().topic()))
@@ -132,13 +122,8 @@ final class DeletedQueues {
 
     void forget(ConsumeQueue queue) {
         var floor = floorOf(queue.key());
-        remember(floor, Math.max(value(floor), queue.maxOffset()));
-        remove(queue);
-    }
-
-    private void remove(ConsumeQueue queue) {
+        all.remember(floor, Math.max(value(floor), queue.maxOffset()));
         all.remove(queue.key());
-        ranges.removed(queue);
     }
 
     /// The log now ends at `end`. Returns the topics whose deletion was cut: they exist again.

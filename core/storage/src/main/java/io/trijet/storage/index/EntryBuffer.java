@@ -2,18 +2,20 @@
 package io.trijet.storage.index;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.zip.CRC32C;
 
 /// A queue's newest entries in memory: three words each, so that adding one takes three stores.
 final class EntryBuffer {
-    private static final int WORDS = 3;
+    static final int WORDS = 3;
+
+    /// Stands for the buffer of every queue without entries in memory. Nothing is added to it.
+    static final EntryBuffer NONE = new EntryBuffer(new RowBlocks(WORDS));
 
     private final LongRows rows;
 
-    /// `spare`: see `LongRows`; shared by all queues.
-    EntryBuffer(ArrayDeque<long[]> spare) {
-        this.rows = new LongRows(WORDS, spare);
+    /// `blocks` is shared by all queues.
+    EntryBuffer(RowBlocks blocks) {
+        this.rows = new LongRows(blocks);
     }
 
     int count() {

@@ -4,36 +4,79 @@ package io.trijet.storage.index;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Cache of recently read entries of runs, in blocks, since consumers read sequentially.
+/// Cache of recently read blocks of runs: entries, since consumers read sequentially, and pages of tables.
 ///
 /// Owned by the shard's lane. Never stale, because runs do not change.
 final class EntryCache {
     /// Entries per block: about a page.
     static final int BLOCK = 170;
 
-    private static final int SLOTS = 64;
+    private static final int SLOTS = 128;
 
     private final @Nullable Block[] blocks = new Block[SLOTS];
+    private final LongSupplier maxBytes;
+    private long bytes;
+    private int evicted;
 
-    private record Block(RunFile run, long number, MemorySegment entries) {}
+    /// The pages of a table have negative numbers.
+    private record Block(RunFile run, long number, MemorySegment content) {}
+
+    EntryCache(LongSupplier maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     /// The entries of the run from `number * BLOCK` on.
     MemorySegment block(RunFile run, long number) throws IOException {
-        int slot = (int) Math.floorMod(run.sequence() * 31 + number, (long) SLOTS);
-        var known = blocks[slot];
-        if (known != null && known.run.equals(run) && known.number == number) return known.entries;
+        var known = find(run, number);
+        if (known != null) return known;
         long first = number * BLOCK * EntryLayout.BYTES;
-        long bytes = Math.min((long) BLOCK * EntryLayout.BYTES, run.dataBytes() - first);
-        var entries = MemorySegment.ofArray(new byte[(int) Math.max(0, bytes)]);
+        long size = Math.min((long) BLOCK * EntryLayout.BYTES, run.dataBytes() - first);
+        var entries = MemorySegment.ofArray(new byte[(int) Math.max(0, size)]);
         run.read(first, entries);
-        blocks[slot] = new Block(run, number, entries);
-        return entries;
+        return add(new Block(run, number, entries));
+    }
+
+    MemorySegment page(RunFile run, TablePages pages, int page) throws DamagedRunException {
+        var known = find(run, ~page);
+        return known != null ? known : add(new Block(run, ~page, pages.read(run, page)));
+    }
+
+    private static int slot(RunFile run, long number) {
+        return Math.floorMod(run.sequence() * 31 + run.sequence() / SLOTS + number, SLOTS);
+    }
+
+    private @Nullable MemorySegment find(RunFile run, long number) {
+        var known = blocks[slot(run, number)];
+        return known != null && known.run.equals(run) && known.number == number ? known.content : null;
+    }
+
+    private MemorySegment add(Block block) {
+        int slot = slot(block.run, block.number);
+        evict(slot);
+        trim();
+        blocks[slot] = block;
+        bytes += block.content.byteSize();
+        return block.content;
+    }
+
+    /// Evicts blocks until the rest fit, and returns their bytes.
+    long trim() {
+        for (long max = maxBytes.getAsLong(); bytes > max; evicted = (evicted + 1) % SLOTS) evict(evicted);
+        return bytes;
+    }
+
+    private void evict(int slot) {
+        var block = blocks[slot];
+        if (block != null) bytes -= block.content.byteSize();
+        blocks[slot] = null;
     }
 
     /// Drops everything, so that closed runs do not stay in memory.
     void clear() {
         Arrays.fill(blocks, null);
+        bytes = 0;
     }
 }

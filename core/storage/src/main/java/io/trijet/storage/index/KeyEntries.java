@@ -3,7 +3,6 @@ package io.trijet.storage.index;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayDeque;
 
 /// Entries of the key index: in memory in insertion order, and the layout on disk, where each entry has a
 /// checksum.
@@ -25,7 +24,11 @@ final class KeyEntries {
     private static final int MILLIS = 16;
     private static final int DISTANCE = 24;
 
-    private final LongRows rows = new LongRows(WORDS, new ArrayDeque<>());
+    private final LongRows rows;
+
+    KeyEntries(RowBlocks blocks) {
+        rows = new LongRows(blocks);
+    }
 
     int count() {
         return rows.count();

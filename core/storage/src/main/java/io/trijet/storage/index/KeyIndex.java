@@ -42,25 +42,33 @@ public final class KeyIndex extends RunIndex {
 
     private final Meter meter;
     private final ArrayList<KeyRun> runs = new ArrayList<>();
+    private final RowBlocks blocks = new RowBlocks(KeyEntries.WORDS);
     /// Those that are in no file yet.
-    private final KeyEntries pending = new KeyEntries();
+    private final KeyEntries pending = new KeyEntries(blocks);
 
+    private int mergeBufferBytes;
     private long startPosition;
     private OlderKeys older = OlderKeys.NONE;
 
-    private KeyIndex(StorageContext context, RunFiles files, IndexConfig config, Consumer<IOException> failed)
+    private KeyIndex(
+            StorageContext context,
+            RunFiles files,
+            IndexConfig config,
+            IndexMemory memory,
+            Consumer<IOException> failed)
             throws IOException {
-        super(context, files, config, KeyEntries.BYTES, failed);
+        super(context, files, config, memory, KeyEntries.BYTES, failed);
         this.meter = context.meter();
         for (var file : files.runs()) runs.add(new KeyRun(file));
     }
 
     /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the
     /// node must end.
-    public static KeyIndex open(StorageContext context, IndexConfig config, Consumer<IOException> failed)
+    public static KeyIndex open(
+            StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, KeyRun::dataBytes, failed);
-        return new KeyIndex(context, files, config, failed);
+        return new KeyIndex(context, files, config, memory, failed);
     }
 
     @Override
@@ -69,9 +77,21 @@ public final class KeyIndex extends RunIndex {
     }
 
     @Override
+    long unstoredBytes() {
+        return blocks.usedBytes() + (long) pending.count() * PendingKeys.SORT_BYTES;
+    }
+
+    @Override
+    void account() {
+        long merging = (long) merger.sourceCount() * MergedKeys.BUFFERS_PER_RUN * mergeBufferBytes;
+        memory.set(0, unstoredBytes() + blocks.trimSpare(maxUnstoredBytes()) + merging + writerBytes());
+    }
+
+    @Override
     RunFile.Content merged(List<RunFile> old) {
+        mergeBufferBytes = MergedKeys.bufferBytes(old.size(), memory.allowanceBytes() - maxUnstoredBytes());
         return new MergedKeys(
-                runs.stream().filter(run -> old.contains(run.file())).toList());
+                runs.stream().filter(run -> old.contains(run.file())).toList(), mergeBufferBytes);
     }
 
     @Override
@@ -147,7 +167,7 @@ public final class KeyIndex extends RunIndex {
             pending.cutTo(0);
             var run = runs.removeLast();
             // Keys that do not fit in memory are added again from the log.
-            if (run.count() <= 2 * config.pendingEntries()) run.copyBelow(cut, pending);
+            if (fitsInMemory(run.count())) run.copyBelow(cut, pending);
             else position = Math.min(cut, run.file().from());
             files.dropLast();
             changed = true;

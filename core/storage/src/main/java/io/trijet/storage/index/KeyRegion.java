@@ -8,9 +8,11 @@ import java.util.List;
 /// Consecutive buckets of a merged run of the key index, while they are written: their part of the directory, and their
 /// entries.
 final class KeyRegion {
-    private static final int PIECE_BYTES = 1 << 14;
+
     /// Buckets, or entries, that are collected in an array and then converted together.
     private static final int BATCH = 64;
+
+    static final int MIN_PIECE_BYTES = BATCH * KeyEntries.BYTES;
 
     private final RunWriter directory;
     private final RunWriter entries;
@@ -30,13 +32,13 @@ final class KeyRegion {
     }
 
     /// Regions of `width` buckets each that get `counts` entries.
-    static List<KeyRegion> of(int[] counts, int width, RunWriter out) throws IOException {
+    static List<KeyRegion> of(int[] counts, int width, RunWriter out, int pieceBytes) throws IOException {
         var regions = new ArrayList<KeyRegion>();
         long entriesAt = KeyRun.entriesAt(counts.length * width);
         int first = 0;
         for (int count : counts) {
-            var directory = out.part(4L * width * regions.size(), PIECE_BYTES);
-            var entries = out.part(entriesAt + (long) first * KeyEntries.BYTES, PIECE_BYTES);
+            var directory = out.part(4L * width * regions.size(), pieceBytes);
+            var entries = out.part(entriesAt + (long) first * KeyEntries.BYTES, pieceBytes);
             regions.add(new KeyRegion(directory, entries, first, first + count));
             first += count;
         }

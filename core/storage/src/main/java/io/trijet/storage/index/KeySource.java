@@ -7,12 +7,11 @@ import java.lang.foreign.MemorySegment;
 /// One run of the key index that is being merged, read sequentially. Its bytes are converted a window at a time,
 /// because an array is much cheaper to access than a memory segment.
 final class KeySource {
-    private static final int WINDOW_BYTES = 1 << 14;
 
     private final KeyRun run;
-    private final MemorySegment bytes = MemorySegment.ofArray(new byte[WINDOW_BYTES]);
-    private final int[] directory = new int[WINDOW_BYTES / Integer.BYTES];
-    private final long[] words = new long[WINDOW_BYTES / Long.BYTES];
+    private final MemorySegment bytes;
+    private final int[] directory;
+    private final long[] words;
 
     // The buckets of the directory, and the slots of the entries, that were read last.
     private int firstBucket;
@@ -20,8 +19,11 @@ final class KeySource {
     private int loadedFrom;
     private int loadedUntil;
 
-    KeySource(KeyRun run) {
+    KeySource(KeyRun run, int windowBytes) {
         this.run = run;
+        bytes = MemorySegment.ofArray(new byte[windowBytes]);
+        directory = new int[windowBytes / Integer.BYTES];
+        words = new long[windowBytes / Long.BYTES];
     }
 
     int buckets() {
@@ -55,7 +57,7 @@ final class KeySource {
     }
 
     private void readEntries(int slot) throws DamagedRunException {
-        int count = Math.min(WINDOW_BYTES / KeyEntries.BYTES, run.count() - slot);
+        int count = Math.min(words.length / KeyEntries.WORDS, run.count() - slot);
         var read = read(run.entryAt(slot), count * KeyEntries.BYTES);
         MemorySegment.copy(read, RunFile.LONG, 0, words, 0, count * KeyEntries.WORDS);
         loadedFrom = slot;

@@ -26,6 +26,9 @@ public interface LogIndex extends AutoCloseable {
     /// second until `durablePosition` is high enough.
     void writeOn() throws IOException;
 
+    /// Frees what exceeds its part of the memory budget, which shrinks as other indexes grow. Called every second.
+    default void trim() throws IOException {}
+
     /// Forgets what records at or above `position` said, and perhaps some below: the log was cut there.
     void truncateAfter(long position) throws IOException;
 

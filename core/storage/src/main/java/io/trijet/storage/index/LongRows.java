@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 
 /// Rows of a few longs each, in insertion order, stored in fixed-size blocks.
 ///
@@ -13,19 +11,18 @@ final class LongRows {
     /// Rows per block.
     static final int BLOCK = 1024;
 
-    private static final int FIRST = 8;
+    private static final int FIRST = 2;
 
     private final int width;
-    private final ArrayDeque<long[]> spare;
+    private final RowBlocks pool;
     private final ArrayList<long[]> blocks = new ArrayList<>(0);
     /// The first row's place in the first block.
     private int begin;
     private int count;
 
-    /// `spare`: free blocks, shared by all `LongRows` of this width.
-    LongRows(int width, ArrayDeque<long[]> spare) {
-        this.width = width;
-        this.spare = spare;
+    LongRows(RowBlocks pool) {
+        this.width = pool.width();
+        this.pool = pool;
     }
 
     int count() {
@@ -64,36 +61,41 @@ final class LongRows {
     private long[] blockOfNext() {
         int end = begin + count;
         int number = end / BLOCK;
-        if (number == blocks.size()) blocks.add(newBlock());
+        // The first block starts small and grows, because most queues have few messages at a time.
+        if (number == blocks.size()) blocks.add(pool.take(blocks.isEmpty() ? FIRST : BLOCK));
         var block = blocks.get(number);
-        if (end % BLOCK * width == block.length) {
-            block = Arrays.copyOf(block, 2 * block.length);
-            blocks.set(number, block);
-        }
-        return block;
+        return end % BLOCK * width < block.length ? block : grow(block);
     }
 
-    /// The first block starts small and grows, because most queues have few messages at a time.
-    private long[] newBlock() {
-        if (blocks.isEmpty()) return new long[FIRST * width];
-        return spare.isEmpty() ? new long[BLOCK * width] : spare.removeLast();
+    private long[] grow(long[] first) {
+        var larger = pool.take(Math.min(BLOCK, 2 * first.length / width));
+        System.arraycopy(first, 0, larger, 0, first.length);
+        pool.release(blocks.set(0, larger));
+        return larger;
     }
 
-    /// Drops the first rows.
+    /// Drops the first rows, and frees their memory.
     void dropFirst(int dropped) {
         begin += dropped;
         count -= dropped;
-        while (begin >= BLOCK && blocks.size() > 1) {
-            spare.addLast(blocks.removeFirst());
-            begin -= BLOCK;
-        }
+        for (; begin >= BLOCK; begin -= BLOCK) pool.release(blocks.removeFirst());
         if (count == 0) cutTo(0);
+        else if (count < BLOCK) compact();
     }
 
-    /// Drops all but the first `remaining` rows. At most one block is kept if none remains.
+    private void compact() {
+        var only = pool.take(count);
+        for (int row = 0; row < count; row++) copyRow(row, only, row * width);
+        blocks.forEach(pool::release);
+        blocks.clear();
+        blocks.add(only);
+        begin = 0;
+    }
+
+    /// Drops all but the first `remaining` rows.
     void cutTo(int remaining) {
         count = Math.min(count, remaining);
         if (count == 0) begin = 0;
-        while (blocks.size() > 1 && (blocks.size() - 1) * BLOCK >= begin + count) spare.addLast(blocks.removeLast());
+        while (blocks.size() > Math.ceilDiv(begin + count, BLOCK)) pool.release(blocks.removeLast());
     }
 }

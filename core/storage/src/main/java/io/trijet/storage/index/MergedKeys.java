@@ -15,6 +15,12 @@ final class MergedKeys implements RunFile.Content {
     /// Entries, or empty buckets, looked at in one piece.
     private static final int PIECE_ENTRIES = 512;
 
+    /// Three to read an old run, and two to write a region, of which there are about as many as old runs.
+    static final int BUFFERS_PER_RUN = 5;
+
+    private static final int MAX_BUFFER_BYTES = 1 << 14;
+
+    private final int bufferBytes;
     private final List<KeySource> sources;
     private final int buckets;
     /// Buckets of a region: as many as the largest old run has.
@@ -31,9 +37,18 @@ final class MergedKeys implements RunFile.Content {
     private int end;
     private long unread;
 
-    MergedKeys(List<KeyRun> runs) {
-        sources =
-                runs.stream().filter(run -> run.count() > 0).map(KeySource::new).toList();
+    /// The size of each buffer with which a merge of so many runs takes about `totalBytes`.
+    static int bufferBytes(int runCount, long totalBytes) {
+        return Integer.highestOneBit(
+                Math.clamp(totalBytes / runCount / BUFFERS_PER_RUN, KeyRegion.MIN_PIECE_BYTES, MAX_BUFFER_BYTES));
+    }
+
+    MergedKeys(List<KeyRun> runs, int bufferBytes) {
+        this.bufferBytes = bufferBytes;
+        sources = runs.stream()
+                .filter(run -> run.count() > 0)
+                .map(run -> new KeySource(run, bufferBytes))
+                .toList();
         width = sources.stream().mapToInt(KeySource::buckets).max().orElse(1);
         int count = sources.stream().mapToInt(KeySource::count).sum();
         buckets = Math.max(width, KeyRun.bucketsFor(count));
@@ -91,7 +106,7 @@ final class MergedKeys implements RunFile.Content {
         if (bucket < width) {
             for (var region : regions) region.nextBucket();
         } else if (regions.isEmpty()) {
-            regions = KeyRegion.of(counts, width, out);
+            regions = KeyRegion.of(counts, width, out, bufferBytes);
             bucket = 0;
         } else {
             for (var region : regions) region.end();

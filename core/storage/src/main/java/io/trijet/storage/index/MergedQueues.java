@@ -4,10 +4,7 @@ package io.trijet.storage.index;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -18,49 +15,52 @@ import org.jspecify.annotations.Nullable;
 final class MergedQueues implements RunFile.Content {
     private static final int PIECE_ENTRIES = RunWriter.PIECE_BYTES / EntryLayout.BYTES;
 
-    private final Map<QueueKey, ConsumeQueue> queues;
-    private final List<RunFile> runs;
+    private final KnownQueues queues;
+    private final QueueRuns runs;
+    private final List<RunFile> old;
     private final long limit;
-    private final int tableBytes;
-    private final Iterator<QueueTable.Line> left;
-    private final ArrayList<QueueTable.Line> written;
+    private final TablePages newest;
+    private final TableWriter table = new TableWriter();
+    /// The lines of the newest run that were read, from the pages before `nextPage`, and are not copied yet.
+    private final ArrayDeque<QueueTable.Line> left = new ArrayDeque<>();
+
+    private int nextPage;
     private long entries;
     private @Nullable Copy copy;
 
-    MergedQueues(Map<QueueKey, ConsumeQueue> queues, List<RunFile> runs, long limit) throws IOException {
+    MergedQueues(KnownQueues queues, QueueRuns runs, List<RunFile> old, long limit) {
         this.queues = queues;
         this.runs = runs;
+        this.old = old;
         this.limit = limit;
-        var table = runs.getLast().table();
-        this.tableBytes = (int) table.byteSize();
-        var lines = QueueTable.read(table);
-        this.left = lines.iterator();
-        this.written = new ArrayList<>(lines.size());
+        newest = runs.table(old.getLast());
     }
 
     @Override
     public int tableBytes() {
-        return tableBytes;
+        return newest.tableBytes();
     }
 
     @Override
     public MemorySegment table() {
-        return QueueTable.write(written);
+        return table.endPage();
     }
 
-    List<QueueTable.Line> lines() {
-        return written;
+    /// Complete once the run is.
+    TablePages pages() {
+        return table.pages();
     }
 
     @Override
     public boolean write(RunWriter out) throws IOException {
         if (copy == null) {
-            if (!left.hasNext()) return false;
-            copy = new Copy(left.next());
+            if (left.isEmpty() && nextPage == newest.count()) return false;
+            if (left.isEmpty()) left.addAll(QueueTable.read(newest.read(old.getLast(), nextPage++)));
+            copy = new Copy(left.remove());
         }
         if (!copy.write(out)) {
             var line = copy.line();
-            written.add(line);
+            table.add(line, queues.get(line.key()), out);
             entries += line.count();
             copy = null;
         }
@@ -77,10 +77,10 @@ final class MergedQueues implements RunFile.Content {
         private long next;
 
         /// `youngest`: the queue's line in the youngest run.
-        Copy(QueueTable.Line youngest) {
+        Copy(QueueTable.Line youngest) throws DamagedRunException {
             key = youngest.key();
             var queue = queues.get(key);
-            if (queue != null) extents.addAll(queue.extentsIn(runs));
+            for (var run : old) if (queue != null && queue.spans(run)) extents.add(runs.extent(queue, run));
             // If the queue was forgotten meanwhile or has no messages, its end.
             firstOffset = extents.isEmpty()
                     ? youngest.firstOffset() + youngest.count()

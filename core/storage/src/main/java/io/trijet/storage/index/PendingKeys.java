@@ -7,6 +7,9 @@ import java.lang.foreign.MemorySegment;
 /// Writes the key index entries that are in memory now as a new run: a counting sort in two passes. More may be added
 /// to `from` meanwhile.
 final class PendingKeys implements RunFile.Content {
+    /// The heap that sorting takes for each entry.
+    static final int SORT_BYTES = 5;
+
     private final KeyEntries from;
     private final int step;
     private final int count;

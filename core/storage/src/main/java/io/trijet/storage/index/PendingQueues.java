@@ -3,72 +3,77 @@ package io.trijet.storage.index;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.zip.CRC32C;
 
 /// Writes the consume queue entries that are in memory now as a new run. Queues without new entries are listed with
 /// their end. More entries may be added to the queues meanwhile.
 final class PendingQueues implements RunFile.Content {
-    private record Part(ConsumeQueue queue, long firstOffset, int count) {}
-
     private final int step;
-    private final List<Part> parts;
-    private final ArrayList<QueueTable.Line> lines;
-
+    private final ConsumeQueue[] queues;
+    private final long[] firstOffsets;
+    private final int[] counts;
+    private final int tableBytes;
+    private final TableWriter table = new TableWriter();
+    private final CRC32C checksum = new CRC32C();
+    private int listed;
     private long firstEntry;
     private int written;
-    private CRC32C checksum = new CRC32C();
 
     /// `step`: entries, or queues without any, written in one piece.
-    PendingQueues(Collection<ConsumeQueue> queues, int step) {
+    PendingQueues(Collection<ConsumeQueue> known, int step) {
         this.step = step;
-        parts = queues.stream()
-                .map(queue -> new Part(queue, queue.maxOffset() - queue.pendingCount(), queue.pendingCount()))
-                .toList();
-        lines = new ArrayList<>(parts.size());
+        queues = known.toArray(ConsumeQueue[]::new);
+        firstOffsets = Arrays.stream(queues)
+                .mapToLong(queue -> queue.maxOffset() - queue.pendingCount())
+                .toArray();
+        counts = Arrays.stream(queues).mapToInt(ConsumeQueue::pendingCount).toArray();
+        tableBytes = Arrays.stream(queues)
+                .mapToInt(queue -> QueueTable.bytes(queue.key()))
+                .sum();
     }
 
     int count() {
-        return parts.stream().mapToInt(Part::count).sum();
+        return Arrays.stream(counts).sum();
     }
 
     @Override
     public int tableBytes() {
-        return parts.stream()
-                .mapToInt(part -> QueueTable.bytes(part.queue.key()))
-                .sum();
+        return tableBytes;
     }
 
     @Override
     public boolean write(RunWriter out) throws IOException {
-        for (int room = step; room > 0 && lines.size() < parts.size(); room--) {
-            var part = parts.get(lines.size());
-            int end = Math.min(part.count, written + room);
-            part.queue.writePendingTo(out, written, end, checksum);
+        for (int room = step; room > 0 && listed < queues.length; room--) {
+            int end = Math.min(counts[listed], written + room);
+            if (end > written) queues[listed].writePendingTo(out, written, end, checksum);
             room -= end - written;
             written = end;
-            if (written == part.count) end(part);
+            if (written == counts[listed]) endQueue(out);
         }
-        return lines.size() < parts.size();
+        return listed < queues.length;
     }
 
-    private void end(Part part) {
-        lines.add(new QueueTable.Line(
-                part.queue.key(), part.firstOffset, firstEntry, part.count, (int) checksum.getValue()));
-        firstEntry += part.count;
+    private void endQueue(RunWriter out) throws IOException {
+        var queue = queues[listed];
+        var line =
+                new QueueTable.Line(queue.key(), firstOffsets[listed], firstEntry, written, (int) checksum.getValue());
+        table.add(line, queue, out);
+        listed++;
+        firstEntry += written;
         written = 0;
-        checksum = new CRC32C();
-    }
-
-    /// One for each queue, once all is written.
-    List<QueueTable.Line> lines() {
-        return lines;
+        checksum.reset();
     }
 
     @Override
     public MemorySegment table() {
-        return QueueTable.write(lines);
+        return table.endPage();
+    }
+
+    /// The run is whole: the queues find these entries there from now on.
+    void moveTo(RunFile run, QueueRuns runs) {
+        runs.added(run, table.pages());
+        for (int i = 0; i < queues.length; i++) queues[i].stored(run, counts[i]);
     }
 }

@@ -38,6 +38,10 @@ final class QueueExtent {
         return line.firstOffset() + line.count();
     }
 
+    boolean has(long queueOffset) {
+        return queueOffset >= firstOffset() && queueOffset < end();
+    }
+
     QueueEntry get(long queueOffset) throws DamagedRunException {
         long index = line.firstEntry() + queueOffset - line.firstOffset();
         try {

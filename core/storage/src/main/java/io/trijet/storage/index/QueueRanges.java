@@ -21,9 +21,18 @@ final class QueueRanges {
         changed.add(queue);
     }
 
+    void added(ConsumeQueue queue) {
+        known = known.with(queue.key(), queue.range());
+    }
+
+    /// An equal key that shares its topic's name with the known queues of that topic.
+    QueueKey withSharedTopic(QueueKey key) {
+        var others = QueueKey.ofTopic(known, key.topic());
+        return others.isEmpty() ? key : new QueueKey(others.firstKey().topic(), key.queueId());
+    }
+
     /// The queue is no longer known.
     void removed(ConsumeQueue queue) {
-        if (queue.isNoted()) changed.remove(queue);
         queue.setNoted(false);
         known = known.without(queue.key());
     }
@@ -39,6 +48,8 @@ final class QueueRanges {
 
     SortedMap<QueueKey, QueueRange> asOfNow() {
         for (var queue : changed) {
+            // It was removed since.
+            if (!queue.isNoted()) continue;
             queue.setNoted(false);
             known = known.with(queue.key(), queue.range());
         }

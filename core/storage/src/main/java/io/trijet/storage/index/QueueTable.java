@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The table of a run of consume queues: lists every known queue and its entries in the run.
 ///
@@ -75,5 +76,29 @@ public final class QueueTable {
             lines.add(new Line(key, in.getLong(), in.getInt(), in.getInt(), in.getInt()));
         }
         return lines;
+    }
+
+    /// The first `lineCount` lines of a checked table, or all if it has fewer.
+    static MemorySegment head(MemorySegment table, int lineCount) {
+        var in = table.asByteBuffer();
+        int at = 0;
+        for (int i = 0; i < lineCount && at < in.limit(); i++) at += FIXED_BYTES + Short.toUnsignedInt(in.getShort(at));
+        return table.asSlice(0, at);
+    }
+
+    /// The queue's line among checked ones, without decoding the others; null if it has none.
+    static @Nullable Line find(MemorySegment lines, QueueKey queue) {
+        var topic = ByteBuffer.wrap(queue.topic().getBytes(StandardCharsets.UTF_8));
+        var in = lines.asByteBuffer();
+        for (int at = 0; at < in.limit(); ) {
+            int topicBytes = Short.toUnsignedInt(in.getShort(at));
+            if (in.getInt(at + 2 + topicBytes) == queue.queueId()
+                    && in.slice(at + 2, topicBytes).equals(topic)) {
+                in.position(at + 2 + topicBytes + 4);
+                return new Line(queue, in.getLong(), in.getInt(), in.getInt(), in.getInt());
+            }
+            at += FIXED_BYTES + topicBytes;
+        }
+        return null;
     }
 }

@@ -45,12 +45,10 @@ final class RunDraft {
         boolean hasMore = true;
         while (hasMore) hasMore = content.write(out);
         int checksum = out.end();
-        var table = content.table();
-        assert table.byteSize() == content.tableBytes()
-                : "a table of " + table.byteSize() + " bytes, not " + content.tableBytes();
-        file.write(RunFile.HEADER_BYTES, table);
-        file.write(0, RunFile.header(magic, span, table, checksum));
-        return new RunFile(span, file, (int) table.byteSize(), false);
+        int tableChecksum = out.endTable(content.table());
+        int tableBytes = content.tableBytes();
+        file.write(0, RunFile.header(magic, span, tableBytes, tableChecksum, checksum));
+        return new RunFile(span, file, tableBytes, false);
     }
 
     /// The unfinished file stays.

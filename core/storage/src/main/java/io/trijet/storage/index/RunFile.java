@@ -48,7 +48,7 @@ final class RunFile {
         /// Writes the next piece of the data to `out`; false once there is no more.
         boolean write(RunWriter out) throws IOException;
 
-        /// The table for the data that was written.
+        /// The table for the data that was written, without what `write` passed to `RunWriter.putTable`. Called once.
         MemorySegment table();
     }
 
@@ -69,14 +69,14 @@ final class RunFile {
         this.durable = durable;
     }
 
-    static MemorySegment header(int magic, Span span, MemorySegment table, int dataChecksum) {
+    static MemorySegment header(int magic, Span span, int tableBytes, int tableChecksum, int dataChecksum) {
         var header = MemorySegment.ofArray(new byte[HEADER_BYTES]);
         header.set(INT, 0, magic);
         header.set(LONG, SEQUENCE, span.sequence());
         header.set(LONG, FROM, span.from());
         header.set(LONG, TO, span.to());
-        header.set(INT, TABLE_BYTES, (int) table.byteSize());
-        header.set(INT, TABLE_CRC, checksum(table));
+        header.set(INT, TABLE_BYTES, tableBytes);
+        header.set(INT, TABLE_CRC, tableChecksum);
         header.set(INT, DATA_CRC, dataChecksum);
         header.set(INT, CRC, checksum(header.asSlice(SEQUENCE)));
         return header;
@@ -87,7 +87,8 @@ final class RunFile {
     void emptyOnDisk(Disk disk, int magic, MemorySegment emptyTable) throws IOException {
         var empty = new Span(span.sequence(), span.from(), span.from());
         var whole = MemorySegment.ofArray(new byte[Math.toIntExact(HEADER_BYTES + emptyTable.byteSize())]);
-        whole.copyFrom(header(magic, empty, emptyTable, checksum(whole.asSlice(0, 0))));
+        whole.copyFrom(
+                header(magic, empty, (int) emptyTable.byteSize(), checksum(emptyTable), checksum(whole.asSlice(0, 0))));
         whole.asSlice(HEADER_BYTES).copyFrom(emptyTable);
         disk.replace(name(), whole);
     }
@@ -145,15 +146,28 @@ final class RunFile {
     /// The table, checked. It is not kept in memory.
     MemorySegment table() throws DamagedRunException {
         var stored = MemorySegment.ofArray(new byte[4]);
-        var table = MemorySegment.ofArray(new byte[tableBytes]);
         try {
             file.read(TABLE_CRC, stored);
-            file.read(HEADER_BYTES, table);
         } catch (IOException e) {
-            throw new DamagedRunException(this, "the table of index file " + name() + " cannot be read: " + e);
+            throw damagedTable(e.toString());
         }
-        if (checksum(table) == stored.get(INT, 0)) return table;
-        throw new DamagedRunException(this, "the table of index file " + name() + " is damaged");
+        return table(0, tableBytes, stored.get(INT, 0));
+    }
+
+    /// A part of the table that must have this checksum.
+    MemorySegment table(int offset, int bytes, int expectedChecksum) throws DamagedRunException {
+        var part = MemorySegment.ofArray(new byte[bytes]);
+        try {
+            file.read((long) HEADER_BYTES + offset, part);
+        } catch (IOException e) {
+            throw damagedTable(e.toString());
+        }
+        if (checksum(part) != expectedChecksum) throw damagedTable("changed");
+        return part;
+    }
+
+    DamagedRunException damagedTable(String how) {
+        return new DamagedRunException(this, "the table of index file " + name() + " is damaged (" + how + ")");
     }
 
     /// Fills `target` with the data from `offset` on.

@@ -25,6 +25,8 @@ final class RunMerger {
     private static final Logger LOG = LoggerFactory.getLogger(RunMerger.class);
     private static final long STEP_NANOS = 500_000;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
+    /// With so many newer files waiting, a merge pauses only as long as it works.
+    private static final int BACKLOG_RUNS = 8 * MergeRule.FANOUT;
 
     private final StorageContext context;
     private final RunFiles files;
@@ -90,8 +92,14 @@ final class RunMerger {
         return found;
     }
 
+    /// The number of runs that are being merged.
+    int sourceCount() {
+        return draft == null ? 0 : old.size();
+    }
+
     private void pause() {
-        timer = context.lane().at(context.clock().nanos() + PAUSE_NANOS, this::step);
+        boolean isBehind = files.runs().size() - files.runs().indexOf(old.getLast()) > BACKLOG_RUNS;
+        timer = context.lane().at(context.clock().nanos() + (isBehind ? STEP_NANOS : PAUSE_NANOS), this::step);
     }
 
     private void step() {

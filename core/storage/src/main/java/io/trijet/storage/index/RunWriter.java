@@ -15,6 +15,8 @@ final class RunWriter {
     private final MemorySegment piece;
     private final CRC32C checksum = new CRC32C();
 
+    private final CRC32C tableChecksum = new CRC32C();
+    private long tablePosition = RunFile.HEADER_BYTES;
     private long position;
     private int filled;
 
@@ -77,5 +79,19 @@ final class RunWriter {
     int end() throws IOException {
         write();
         return (int) checksum.getValue();
+    }
+
+    /// Writes the next part of the table, which lies between the header and the data.
+    void putTable(MemorySegment part) throws IOException {
+        tableChecksum.update(part.asByteBuffer());
+        file.write(tablePosition, part);
+        tablePosition += part.byteSize();
+    }
+
+    /// Writes the rest of the table and returns the checksum of all of it.
+    int endTable(MemorySegment rest) throws IOException {
+        putTable(rest);
+        assert tablePosition == begin : "the table ends at " + tablePosition + ", not " + begin;
+        return (int) tableChecksum.getValue();
     }
 }

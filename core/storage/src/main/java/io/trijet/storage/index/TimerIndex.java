@@ -30,6 +30,8 @@ public final class TimerIndex extends RunIndex {
     private static final int MAGIC = 0x54524A54;
     /// Looked at in one go: well under a millisecond.
     private static final int STEP_ENTRIES = 2048;
+    /// A `TimerKey` in a `TreeSet`.
+    private static final int KEY_HEAP_BYTES = 56;
 
     private final ArrayList<TimerRun> runs = new ArrayList<>();
     /// Timers that are in memory only, and not taken.
@@ -49,19 +51,25 @@ public final class TimerIndex extends RunIndex {
     /// The first timer in files that waits, if it is known; `LAST` if there is none.
     private @Nullable TimerKey first;
 
-    private TimerIndex(StorageContext context, RunFiles files, IndexConfig config, Consumer<IOException> failed)
+    private TimerIndex(
+            StorageContext context,
+            RunFiles files,
+            IndexConfig config,
+            IndexMemory memory,
+            Consumer<IOException> failed)
             throws IOException {
-        super(context, files, config, TimerRun.BYTES, failed);
+        super(context, files, config, memory, TimerRun.BYTES, failed);
         for (var file : files.runs()) runs.add(new TimerRun(file));
         restore();
     }
 
     /// Opens the runs on disk, dropping incomplete ones. `failed` is notified, once, if the disk fails: the node
     /// must then stop.
-    public static TimerIndex open(StorageContext context, IndexConfig config, Consumer<IOException> failed)
+    public static TimerIndex open(
+            StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, TimerRun::dataBytes, failed);
-        return new TimerIndex(context, files, config, failed);
+        return new TimerIndex(context, files, config, memory, failed);
     }
 
     @Override
@@ -139,9 +147,24 @@ public final class TimerIndex extends RunIndex {
         assert fed >= position : fed + " below " + position;
         position = fed;
         look(STEP_ENTRIES);
-        if (!isRunDue()) return;
-        flush();
-        merger.look();
+        if (isRunDue()) {
+            flush();
+            merger.look();
+        }
+        account();
+    }
+
+    @Override
+    long unstoredBytes() {
+        return (long) unstoredCount() * KEY_HEAP_BYTES;
+    }
+
+    @Override
+    void account() {
+        long cursors = pending == 0
+                ? 0
+                : (long) (runs.size() + merger.sourceCount()) * TimerMerge.WINDOW_ENTRIES * TimerRun.BYTES;
+        memory.set(0, unstoredBytes() + (long) taken.size() * KEY_HEAP_BYTES + cursors);
     }
 
     @Override

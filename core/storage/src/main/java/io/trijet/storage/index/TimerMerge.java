@@ -9,7 +9,7 @@ import java.util.PriorityQueue;
 /// Reads several runs of the timer index as one ordered sequence. A timer and the mark that it is done cancel each
 /// other; what remains are timers, and marks for timers that are in none of these runs.
 final class TimerMerge {
-    private static final int WINDOW_ENTRIES = 409;
+    static final int WINDOW_ENTRIES = 409;
 
     /// One run, read from a slot on.
     private static final class Cursor implements Comparable<Cursor> {

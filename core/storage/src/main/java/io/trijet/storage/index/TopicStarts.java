@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,14 +16,12 @@ public final class TopicStarts {
     private static final QueueKey FIRST = new QueueKey(PREFIX, Integer.MIN_VALUE);
     private static final QueueKey AFTER_LAST = new QueueKey("!", Integer.MIN_VALUE);
 
-    private final Map<QueueKey, ConsumeQueue> all;
-    private final ArrayDeque<long[]> spare;
+    private final KnownQueues all;
     private final QueueRanges ranges;
 
     /// The same as `DeletedQueues` has.
-    TopicStarts(Map<QueueKey, ConsumeQueue> all, ArrayDeque<long[]> spare, QueueRanges ranges) {
+    TopicStarts(KnownQueues all, QueueRanges ranges) {
         this.all = all;
-        this.spare = spare;
         this.ranges = ranges;
     }
 
@@ -34,15 +30,8 @@ public final class TopicStarts {
     }
 
     void put(String topic, long start) {
-        var key = key(topic);
-        if (start == OF_THE_LOG) {
-            var known = all.remove(key);
-            if (known != null) ranges.removed(known);
-            return;
-        }
-        var known = all.computeIfAbsent(key, _ -> new ConsumeQueue(key, start + 1, spare));
-        known.reached(start + 1);
-        ranges.changed(known);
+        if (start == OF_THE_LOG) all.remove(key(topic));
+        else all.remember(key(topic), start + 1);
     }
 
     /// The starts among the ends of queues that a checkpoint has.

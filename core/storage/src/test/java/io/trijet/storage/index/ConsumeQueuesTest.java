@@ -35,7 +35,7 @@ final class ConsumeQueuesTest {
     }
 
     private ConsumeQueues open() throws IOException {
-        return ConsumeQueues.open(context(), TINY, failures::add);
+        return ConsumeQueues.open(context(), TINY, IndexMemory.standalone(), failures::add);
     }
 
     /// The log these tests pretend to read: message `i` has its record at `100 * i` and belongs to one of five
@@ -106,14 +106,14 @@ final class ConsumeQueuesTest {
     @Test
     void large_runs_hold_what_was_fed_also_when_they_are_cut() throws IOException {
         var large = new IndexConfig(12_000, 1 << 30);
-        var queues = ConsumeQueues.open(context(), large, failures::add);
+        var queues = ConsumeQueues.open(context(), large, IndexMemory.standalone(), failures::add);
         feed(queues, 30_000);
         assertHolds(queues, 0, 30_000);
         queues.truncateAfter(2_000_000);
         assertHolds(queues, 0, 20_000);
         feed(queues, 30_000);
         queues.close();
-        var again = ConsumeQueues.open(context(), large, failures::add);
+        var again = ConsumeQueues.open(context(), large, IndexMemory.standalone(), failures::add);
         assertThat(again.position()).isEqualTo(2_400_000);
         feed(again, 30_000);
         assertHolds(again, 0, 30_000);
@@ -164,7 +164,10 @@ final class ConsumeQueuesTest {
     private ConsumeQueues open(SimulatedNode each) throws IOException {
         var disk = each.disk().directory("group-0");
         return ConsumeQueues.open(
-                new StorageContext(disk, each.lane("a"), each.clock(), each.meter()), TINY, failures::add);
+                new StorageContext(disk, each.lane("a"), each.clock(), each.meter()),
+                TINY,
+                IndexMemory.standalone(),
+                failures::add);
     }
 
     private interface Task {
@@ -285,7 +288,7 @@ final class ConsumeQueuesTest {
             var each = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("m" + fed + "-" + cut));
             each.start();
             var context = new StorageContext(each.disk().directory("g"), each.lane("a"), each.clock(), each.meter());
-            var queues = ConsumeQueues.open(context, TINY, failures::add);
+            var queues = ConsumeQueues.open(context, TINY, IndexMemory.standalone(), failures::add);
             feed(queues, fed);
             queues.truncateAfter(100L * cut);
             assertHolds(queues, 0, cut);
@@ -297,6 +300,7 @@ final class ConsumeQueuesTest {
             var again = ConsumeQueues.open(
                     new StorageContext(each.disk().directory("g"), each.lane("a"), each.clock(), each.meter()),
                     TINY,
+                    IndexMemory.standalone(),
                     failures::add);
             assertHolds(again, 0, 57);
         }
@@ -308,7 +312,7 @@ final class ConsumeQueuesTest {
             var each = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("r" + start));
             each.start();
             var context = new StorageContext(each.disk().directory("g"), each.lane("a"), each.clock(), each.meter());
-            var queues = ConsumeQueues.open(context, TINY, failures::add);
+            var queues = ConsumeQueues.open(context, TINY, IndexMemory.standalone(), failures::add);
             feed(queues, 57);
             queues.flush();
             world.runFor(1_000_000_000);
@@ -319,6 +323,7 @@ final class ConsumeQueuesTest {
             var again = ConsumeQueues.open(
                     new StorageContext(each.disk().directory("g"), each.lane("a"), each.clock(), each.meter()),
                     TINY,
+                    IndexMemory.standalone(),
                     failures::add);
             again.deleteBelow(100L * start);
             assertHolds(again, start, 57);

@@ -35,6 +35,7 @@ final class DeletedQueuesTest {
         return ConsumeQueues.open(
                 new StorageContext(node.disk().directory(shard), node.lane("a"), node.clock(), node.meter()),
                 TINY,
+                IndexMemory.standalone(),
                 failures::add);
     }
 

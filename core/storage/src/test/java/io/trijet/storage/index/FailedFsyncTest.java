@@ -68,19 +68,19 @@ final class FailedFsyncTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             var world = new World(seed);
             var node = node(world);
-            var queues = ConsumeQueues.open(context(node), TINY, failures::add);
+            var queues = ConsumeQueues.open(context(node), TINY, IndexMemory.standalone(), failures::add);
             ConsumeQueuesTest.feed(queues, 15);
             world.runFor(Duration.ofSeconds(1).toNanos());
             node.disk().faults().failFsyncs(name -> name.contains("queues/"), 1);
             ConsumeQueuesTest.feed(queues, 25);
             world.runFor(Duration.ofSeconds(1).toNanos());
             restart(node);
-            long position =
-                    ConsumeQueues.open(context(node), TINY, failures::add).durablePosition();
+            long position = ConsumeQueues.open(context(node), TINY, IndexMemory.standalone(), failures::add)
+                    .durablePosition();
             if (position == 2_000) found++;
             node.cutPower();
             node.start();
-            var again = ConsumeQueues.open(context(node), TINY, failures::add);
+            var again = ConsumeQueues.open(context(node), TINY, IndexMemory.standalone(), failures::add);
             assertThat(again.position()).as("seed %d", seed).isEqualTo(position);
             ConsumeQueuesTest.assertHolds(again, 0, (int) (position / 100));
         }

@@ -35,6 +35,7 @@ final class KeyIndexTest {
         return KeyIndex.open(
                 new StorageContext(node.disk().directory("group-0"), node.lane("a"), node.clock(), node.meter()),
                 config,
+                IndexMemory.standalone(),
                 failures::add);
     }
 

@@ -42,11 +42,11 @@ final class MergedRunsTest {
     }
 
     private ConsumeQueues queues() throws IOException {
-        return ConsumeQueues.open(context(), TINY, failures::add);
+        return ConsumeQueues.open(context(), TINY, IndexMemory.standalone(), failures::add);
     }
 
     private KeyIndex keys() throws IOException {
-        return KeyIndex.open(context(), TINY, failures::add);
+        return KeyIndex.open(context(), TINY, IndexMemory.standalone(), failures::add);
     }
 
     private SimulatedDisk files(String index) {
@@ -104,7 +104,7 @@ final class MergedRunsTest {
     void large_runs_of_keys_are_merged_into_the_bytes_of_the_released_format() throws IOException {
         int perRun = 40_000;
         int count = (FEW + 1) * perRun;
-        var keys = KeyIndex.open(context(), new IndexConfig(perRun, 1 << 30), failures::add);
+        var keys = KeyIndex.open(context(), new IndexConfig(perRun, 1 << 30), IndexMemory.standalone(), failures::add);
         for (int message = 0; message < count; message++) {
             keys.append("topic#" + message, 100L * message, 100L * message + 32, 1000 + message);
             if ((message + 1) % 1_000 != 0) continue;

@@ -86,8 +86,8 @@ final class OlderRunsTest {
 
     @Test
     void they_hold_what_they_held_and_are_merged_with_younger_ones() throws IOException {
-        var queues = ConsumeQueues.open(context(), TINY, failures::add);
-        var keys = KeyIndex.open(context(), TINY, failures::add);
+        var queues = ConsumeQueues.open(context(), TINY, IndexMemory.standalone(), failures::add);
+        var keys = KeyIndex.open(context(), TINY, IndexMemory.standalone(), failures::add);
         assertThat(node.meter().count(StorageMetric.INDEX_RUNS_DROPPED)).isZero();
         ConsumeQueuesTest.assertHolds(queues, 0, 20);
         KeyIndexTest.assertHolds(keys, 20);
@@ -106,7 +106,8 @@ final class OlderRunsTest {
         directory("queues").rot(RunFile.name(0), directory("queues").bytes(RunFile.name(0)).length - 10, 3);
         node.kill();
         node.start();
-        assertThat(ConsumeQueues.open(context(), TINY, failures::add).position())
+        assertThat(ConsumeQueues.open(context(), TINY, IndexMemory.standalone(), failures::add)
+                        .position())
                 .isZero();
         assertThat(node.meter().count(StorageMetric.INDEX_RUNS_DROPPED)).isEqualTo(2);
     }

@@ -23,7 +23,7 @@ final class PendingRunTest {
 
     private ConsumeQueues open() throws IOException {
         var context = new StorageContext(node.disk(), node.lane("a"), node.clock(), node.meter());
-        return ConsumeQueues.open(context, new IndexConfig(12_000, 1 << 30), failure -> {
+        return ConsumeQueues.open(context, new IndexConfig(12_000, 1 << 30), IndexMemory.standalone(), failure -> {
             throw new UncheckedIOException(failure);
         });
     }

@@ -45,7 +45,7 @@ final class RenewedTopicsTest {
         node.kill();
         node.start();
         var context = new StorageContext(node.disk().directory("group-0"), node.lane("a"), node.clock(), node.meter());
-        opened = ConsumeQueues.open(context, TINY, failure -> {
+        opened = ConsumeQueues.open(context, TINY, IndexMemory.standalone(), failure -> {
             throw new AssertionError(failure);
         });
         queues().truncateAfter((long) log.size() * RECORD_BYTES);

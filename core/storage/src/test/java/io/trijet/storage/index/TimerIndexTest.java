@@ -36,6 +36,7 @@ final class TimerIndexTest {
         return TimerIndex.open(
                 new StorageContext(node.disk().directory("group-0"), node.lane("a"), node.clock(), node.meter()),
                 config,
+                IndexMemory.standalone(),
                 failures::add);
     }
 

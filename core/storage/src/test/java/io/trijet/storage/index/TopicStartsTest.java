@@ -25,7 +25,7 @@ final class TopicStartsTest {
     private ConsumeQueues open() throws IOException {
         var disk = node.disk().directory("group-0");
         var context = new StorageContext(disk, node.lane("a"), node.clock(), node.meter());
-        return ConsumeQueues.open(context, new IndexConfig(10, 1 << 20), why -> {
+        return ConsumeQueues.open(context, new IndexConfig(10, 1 << 20), IndexMemory.standalone(), why -> {
             throw new AssertionError(why);
         });
     }

@@ -31,7 +31,7 @@ public final class KeyIndexAttack implements FuzzTarget {
     }
 
     private static KeyIndex open(Machine machine) throws IOException {
-        return KeyIndex.open(machine.context(), TINY, e -> {
+        return KeyIndex.open(machine.context(), TINY, IndexMemory.standalone(), e -> {
             throw new UncheckedIOException(e);
         });
     }

@@ -35,7 +35,7 @@ public final class QueueIndexAttack implements FuzzTarget {
     }
 
     private static ConsumeQueues open(Machine machine) throws IOException {
-        return ConsumeQueues.open(machine.context(), TINY, e -> {
+        return ConsumeQueues.open(machine.context(), TINY, IndexMemory.standalone(), e -> {
             throw new UncheckedIOException(e);
         });
     }

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.index;
+
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.message.MessageDraft;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.IndexMemory;
+/// Rejects a producer's send if indexing it would take memory that no run can free, see `IndexMemory`.
+///
+/// Retries, dead letters and deliveries are not asked about: they finish work that was admitted. Owned by the shard's
+/// lane.
+import io.trijet.storage.index.QueueKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+public record IndexAdmission(ConsumeQueues queues, IndexMemory indexes, MemoryBudget budget) {
+    /// A character and a space.
+    private static final int MIN_KEY_BYTES = 2;
+
+    /// Null if the messages are admitted. `target` is the queue from which they will be consumed, also if they are
+    /// delayed or transactional.
+    public @Nullable Response rejection(QueueKey target, List<MessageDraft> drafts, long payloadBytes) {
+        long max = indexes.maxKeysPerRecord();
+        if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.count(drafts) > max)
+            return Response.reject(
+                    ResponseCode.MESSAGE_ILLEGAL,
+                    "the batch has more than " + max + " keys; send smaller batches, or raise TRIJET_NODE_HEAP");
+        if (queues.admit(target)) return null;
+        return Response.reject(
+                ResponseCode.SYSTEM_BUSY,
+                "queue " + target + " has had no message yet, and " + budget.reject(MemoryShare.INDEXES));
+    }
+}

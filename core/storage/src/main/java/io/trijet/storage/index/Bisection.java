@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.index;
+
+import java.util.List;
+import java.util.function.Predicate;
+/// Binary search by a condition.
+
+final class Bisection {
+    private Bisection() {}
+
+    /// The index of the first element that `isReached`, as all later ones are; the size if there is none.
+    static <T> int first(List<T> sorted, Predicate<T> isReached) {
+        int low = 0;
+        int high = sorted.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (isReached.test(sorted.get(middle))) high = middle;
+            else low = middle + 1;
+        }
+        return low;
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.index;
+
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+/// Divides the share `INDEXES` of a node's memory budget among the indexes of all its shards. Thread-safe.
+///
+/// What an index knows about each queue is *resident*: it cannot be evicted, so new queues are admitted only up to
+/// three quarters of the share. The rest is divided equally among the indexes that have received entries. Each writes
+/// a run before it exceeds its *allowance*, whether it is fed on a leader, on a follower or during recovery.
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+public final class IndexMemory {
+    private final MemoryBudget budget;
+    private final long shareBytes;
+    private final long maxResidentBytes;
+    private final AtomicLong allResidentBytes = new AtomicLong();
+    private final AtomicInteger activeCount = new AtomicInteger();
+
+    public IndexMemory(MemoryBudget budget) {
+        this.budget = budget;
+        shareBytes = budget.limitBytes(MemoryShare.INDEXES);
+        maxResidentBytes = shareBytes / 4 * 3;
+    }
+
+    /// For indexes that are opened outside a running node.
+    public static IndexMemory standalone() {
+        return new IndexMemory(MemoryBudget.standard());
+    }
+
+    /// The most keys that one record may have. A run ends between records, so they are all in memory for a moment.
+    public long maxKeysPerRecord() {
+        return shareBytes / 2 / KeyEntries.BYTES;
+    }
+
+    Portion open() {
+        return new Portion();
+    }
+
+    /// The memory of one index. Owned by the shard's lane.
+    final class Portion {
+        private final MemoryAccount account = budget.open(MemoryShare.INDEXES);
+        private long residentBytes;
+        private boolean isActive;
+
+        /// What the index may use for entries that are not on disk, for caches and for merging.
+        long allowanceBytes() {
+            return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
+        }
+
+        boolean hasResidentRoom(long bytes) {
+            return allResidentBytes.get() + bytes <= maxResidentBytes;
+        }
+
+        /// Reports what the index holds now; `working` is what counts toward its allowance.
+        void set(long resident, long working) {
+            if (resident != residentBytes) allResidentBytes.addAndGet(resident - residentBytes);
+            residentBytes = resident;
+            if (working > 0 && !isActive) activeCount.incrementAndGet();
+            isActive |= working > 0;
+            if (account.heldBytes() != resident + working) account.set(resident + working);
+        }
+
+        void close() {
+            set(0, 0);
+            if (isActive) activeCount.decrementAndGet();
+            isActive = false;
+        }
+    }
+}

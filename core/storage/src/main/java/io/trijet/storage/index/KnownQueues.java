@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.index;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+/// The queues that have had a message, by key and in the order of their numbers, and the heap that they take.
+///
+/// Owned by `ConsumeQueues`.
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+final class KnownQueues {
+    /// A `ConsumeQueue`, its key, its entries here and in `QueueRanges`, and its place in `PendingQueues`.
+    private static final int QUEUE_BYTES = 200;
+
+    private final Map<QueueKey, ConsumeQueue> queues = new LinkedHashMap<>();
+    /// Queues whose first message was admitted and is not indexed yet. They count like known ones.
+    private final SortedMap<QueueKey, Boolean> expected = new TreeMap<>();
+
+    private final QueueRanges ranges;
+    private int nextNumber;
+    private long heapBytes;
+
+    KnownQueues(QueueRanges ranges) {
+        this.ranges = ranges;
+    }
+
+    /// The queues of a topic share its name, but tables and checkpoints repeat it while they are in memory.
+    static long heapBytes(QueueKey key) {
+        return (long) QUEUE_BYTES + key.topic().length();
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    @Nullable
+    ConsumeQueue get(QueueKey key) {
+        return queues.get(key);
+    }
+
+    Collection<ConsumeQueue> values() {
+        return Collections.unmodifiableCollection(queues.values());
+    }
+
+    /// Adds an empty queue, in place of a known one with this key.
+    ConsumeQueue create(QueueKey key, long nextOffset) {
+        remove(key);
+        var queue = new ConsumeQueue(ranges.withSharedTopic(key), nextNumber++, nextOffset);
+        queues.put(queue.key(), queue);
+        ranges.added(queue);
+        if (expected.remove(key) == null) heapBytes += heapBytes(key);
+        return queue;
+    }
+
+    /// Stores a value like the end of an empty queue, see `DeletedQueues`.
+    void remember(QueueKey key, long value) {
+        var known = queues.get(key);
+        if (known == null) known = create(key, value);
+        known.restartAt(value);
+        ranges.changed(known);
+    }
+
+    void remove(QueueKey key) {
+        var queue = queues.remove(key);
+        if (queue == null) return;
+        queue.restartAt(queue.maxOffset());
+        ranges.removed(queue);
+        heapBytes -= heapBytes(key);
+    }
+
+    void removeIf(Predicate<ConsumeQueue> isGone) {
+        for (var queue : queues.values().stream().filter(isGone).toList()) remove(queue.key());
+    }
+
+    boolean isKnownOrExpected(QueueKey key) {
+        return queues.containsKey(key) || expected.containsKey(key);
+    }
+
+    void expect(QueueKey key) {
+        if (expected.put(key, true) == null) heapBytes += heapBytes(key);
+    }
+
+    /// The topic's expected queues will get no message.
+    void topicDeleted(String topic) {
+        var gone = QueueKey.ofTopic(expected, topic);
+        for (var key : gone.keySet()) heapBytes -= heapBytes(key);
+        gone.clear();
+    }
+}

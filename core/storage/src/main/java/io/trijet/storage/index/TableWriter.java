@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.index;
+
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+/// Writes the `QueueTable` of a new run page by page, so that it is never in memory as a whole.
+import org.jspecify.annotations.Nullable;
+
+final class TableWriter {
+    private final TablePages pages = new TablePages();
+    private final List<QueueTable.Line> lines = new ArrayList<>();
+    private IntSummaryStatistics numbers = new IntSummaryStatistics();
+
+    /// `queue` is null if it was forgotten.
+    void add(QueueTable.Line line, @Nullable ConsumeQueue queue, RunWriter out) throws IOException {
+        if (lines.size() == TablePages.LINES) out.putTable(endPage());
+        lines.add(line);
+        if (queue != null) numbers.accept(queue.number());
+    }
+
+    /// Returns the lines that are not written yet.
+    MemorySegment endPage() {
+        var page = QueueTable.write(lines);
+        if (!lines.isEmpty()) pages.add(page, numbers);
+        lines.clear();
+        numbers = new IntSummaryStatistics();
+        return page;
+    }
+
+    TablePages pages() {
+        return pages;
+    }
+}
