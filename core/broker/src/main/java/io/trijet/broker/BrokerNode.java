@@ -7,6 +7,7 @@ import io.trijet.broker.forming.StoredNodes;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.ChecksumCaller;
 import io.trijet.broker.log.QueuePage;
+import io.trijet.broker.log.QueuePlace;
 import io.trijet.broker.log.UnservedMessages;
 import io.trijet.broker.member.DiskReports;
 import io.trijet.broker.member.NodeListRule;
@@ -391,6 +392,11 @@ public final class BrokerNode implements AutoCloseable {
     /// Messages of a queue of the shard, as this node has them.
     public void queuePage(String shardName, QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {
         replicas.named(shardName).queuePage(wanted, whenRead);
+    }
+
+    /// See `QueuePlace.positions`.
+    public void positions(String shardName, List<QueuePlace> places, QueryCaller<List<Long>> whenFound) {
+        replicas.named(shardName).positions(places, whenFound);
     }
 
     /// Questions of the node's operators to the cluster.

@@ -7,8 +7,8 @@ import io.trijet.http.HttpConnections.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// Writes HTTP responses to one connection, each in the form that its caller understands. Each write has a deadline.
-/// Owned by the connection's thread.
+/// Writes HTTP responses to one connection, each in the form that its caller understands. The writes of a response
+/// share one allowance of time for its caller to read. Owned by the connection's thread.
 final class AnswerWriter implements DataWriter {
     private static final String END_OF_LINE = "\r\n";
     private static final String END_OF_HEADERS = "\r\n\r\n";
@@ -22,6 +22,8 @@ final class AnswerWriter implements DataWriter {
     private boolean areHeadersWritten;
     private boolean isChunked;
     private boolean hasWritten;
+    private long writtenBytes;
+    private long waitedNanos;
 
     AnswerWriter(DataWriter writer, PeerWait wait, Limits limits) {
         this.writer = writer;
@@ -32,6 +34,8 @@ final class AnswerWriter implements DataWriter {
     /// Begins the next answer.
     void begin(AnswerForm form) {
         this.form = form;
+        writtenBytes = 0;
+        waitedNanos = 0;
         areHeadersWritten = false;
     }
 
@@ -65,11 +69,14 @@ final class AnswerWriter implements DataWriter {
             case WITHOUT_CHUNKS -> withoutChunks(buffer);
         };
         if (content.available() == 0) return;
-        wait.begin(limits.answer(content.available()));
+        writtenBytes += content.available();
+        long begunNanos = System.nanoTime();
+        wait.begin(limits.answer(writtenBytes).minusNanos(waitedNanos));
         try {
             writer.writeNow(content);
         } finally {
             wait.end();
+            waitedNanos += System.nanoTime() - begunNanos;
             hasWritten = true;
         }
     }

@@ -42,7 +42,7 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
                     connections, Duration.ofMinutes(2), Duration.ofSeconds(10), Duration.ofSeconds(10), 64 * 1024);
         }
 
-        Duration answer(int bytes) {
+        Duration answer(long bytes) {
             return answer.plusSeconds(bytes / answerBytesPerSecond);
         }
     }

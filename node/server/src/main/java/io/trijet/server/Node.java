@@ -191,7 +191,7 @@ public final class Node implements AutoCloseable {
                 queries,
                 tls,
                 () -> Objects.requireNonNull(facts.get()),
-                new PrometheusText(registry),
+                new PrometheusText(registry, memory),
                 meter,
                 loops.failedRequests());
         var node = new Node(

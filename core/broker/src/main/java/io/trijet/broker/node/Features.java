@@ -125,7 +125,11 @@ final class Features {
                         new IndexAdmission(
                                 storage.queues(),
                                 services.node().indexMemory(),
-                                services.context().memory()),
+                                services.context().memory(),
+                                () -> services.node()
+                                        .cluster()
+                                        .memory()
+                                        .smallestHeapBytes(services.context().number())),
                         new RedriveGuard(
                                 services.leadership(),
                                 storage.log(),

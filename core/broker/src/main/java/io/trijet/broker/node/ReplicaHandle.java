@@ -6,6 +6,7 @@ import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.ChecksumCaller;
 import io.trijet.broker.log.ChecksumRuns;
 import io.trijet.broker.log.QueuePage;
+import io.trijet.broker.log.QueuePlace;
 import io.trijet.broker.log.UnservedMessages;
 import io.trijet.broker.upgrade.UpgradeOutcome;
 import io.trijet.broker.view.ShardStatus;
@@ -203,6 +204,15 @@ public final class ReplicaHandle implements ShardEndpoint {
         var storage = services.storage();
         var source = new QueuePage.Source(storage.queues(), storage.times(), storage.finder());
         query("queue page", whenRead, guard -> QueuePage.read(services.context(), source, wanted, guard, whenRead));
+    }
+
+    public void positions(List<QueuePlace> places, QueryCaller<List<Long>> whenFound) {
+        var queues = services.storage().queues();
+        query(
+                "queue positions",
+                whenFound,
+                _ -> whenFound.accept(
+                        QueuePlace.positions(places, queues, services.context().clock())));
     }
 
     public void backupPiece(long from, QueryCaller<BackupPiece> whenRead) {

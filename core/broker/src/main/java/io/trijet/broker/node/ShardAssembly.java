@@ -42,6 +42,7 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.shard.statistics.TrafficCounters;
+import io.trijet.shard.statistics.TrafficMemory;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.transaction.PendingTransactions;
@@ -237,7 +238,10 @@ final class ShardAssembly {
                 leadership,
                 writing,
                 state(writing, leadership),
-                new TrafficCounters(context.clock()));
+                new TrafficCounters(
+                        context.clock(),
+                        new TrafficMemory(
+                                context.memory(), () -> config.shards().size())));
         indexes.transactions().accountIn(services.state().machine().admission());
         return parts(services, stored, nextOffsets);
     }

@@ -46,6 +46,7 @@ record ShardParts(
 
     /// Ends the shard: nothing that it owns is used afterwards.
     void close() {
+        services.traffic().close();
         services.storage().housekeeping().stop();
         services.replication().close();
         indexes.close();

@@ -12,7 +12,6 @@ import io.trijet.storage.DamagedRange;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,15 +104,18 @@ public record NodeView(
 
         /// Reports the number of unconsumed messages for each consumer offset.
         public void forEachLag(Consumer<Lag> visitor) {
-            var ends = new HashMap<>(ranges);
-            for (var group : state.groupsWithOffsets())
-                state.offsetsOf(group).forEach((queue, next) -> {
-                    var range = ends.get(queue);
-                    long waiting = range == null ? 0 : Math.max(0, range.maxOffset() - next);
-                    var popped = new UnacknowledgedMessages(state, group, queue);
-                    long inFlight = popped.messageCount();
-                    visitor.accept(new Lag(group, queue, popped.oldestOffset(next), waiting + inFlight, inFlight));
-                });
+            for (var group : state.groupsWithOffsets()) forEachLag(group, visitor);
+        }
+
+        /// The same for the offsets of one consumer group.
+        public void forEachLag(String group, Consumer<Lag> visitor) {
+            state.offsetsOf(group).forEach((queue, next) -> {
+                var range = ranges.get(queue);
+                long waiting = range == null ? 0 : Math.max(0, range.maxOffset() - next);
+                var popped = new UnacknowledgedMessages(state, group, queue);
+                long inFlight = popped.messageCount();
+                visitor.accept(new Lag(group, queue, popped.oldestOffset(next), waiting + inFlight, inFlight));
+            });
         }
     }
 

@@ -30,6 +30,12 @@ public final class TextTable {
 
     /// Adds a row with one value for each column; null is shown as a dash.
     public TextTable row(@Nullable Object... values) {
+        rows.add(fit(values));
+        return this;
+    }
+
+    /// Widens the columns for a row without adding it, and returns its cells.
+    public List<String> fit(@Nullable Object... values) {
         if (values.length != header.size())
             throw new IllegalArgumentException(values.length + " values for " + header.size() + " columns");
         var cells = Arrays.stream(values)
@@ -40,8 +46,7 @@ public final class TextTable {
             widths[column] = Math.max(widths[column], Math.min(cell.length(), WIDEST));
             hasText[column] |= !NUMBER.matcher(cell).matches();
         }
-        rows.add(cells);
-        return this;
+        return cells;
     }
 
     public boolean isEmpty() {
@@ -53,12 +58,13 @@ public final class TextTable {
     public String toString() {
         if (rows.isEmpty()) return "(none)\n";
         var text = new StringBuilder();
-        append(text, header);
-        for (var row : rows) append(text, row);
+        text.append(line(header));
+        for (var row : rows) text.append(line(row));
         return text.toString();
     }
 
-    private void append(StringBuilder text, List<String> cells) {
+    /// One line with its newline, at the current widths.
+    public String line(List<String> cells) {
         var line = new StringBuilder();
         for (int column = 0; column < cells.size(); column++) {
             var cell = cells.get(column);
@@ -66,6 +72,6 @@ public final class TextTable {
             if (column > 0) line.append(GAP);
             line.append(hasText[column] ? cell + padding : padding + cell);
         }
-        text.append(line.toString().stripTrailing()).append('\n');
+        return line.toString().stripTrailing() + '\n';
     }
 }

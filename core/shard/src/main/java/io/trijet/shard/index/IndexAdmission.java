@@ -8,15 +8,17 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.IndexMemory;
+import io.trijet.storage.index.QueueKey;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
 /// Rejects a producer's send if indexing it would take memory that no run can free, see `IndexMemory`.
 ///
 /// Retries, dead letters and deliveries are not asked about: they finish work that was admitted. Owned by the shard's
 /// lane.
-import io.trijet.storage.index.QueueKey;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
-public record IndexAdmission(ConsumeQueues queues, IndexMemory indexes, MemoryBudget budget) {
+public record IndexAdmission(
+        ConsumeQueues queues, IndexMemory indexes, MemoryBudget budget, LongSupplier smallestHeapBytes) {
     /// A character and a space.
     private static final int MIN_KEY_BYTES = 2;
 
@@ -28,7 +30,7 @@ public record IndexAdmission(ConsumeQueues queues, IndexMemory indexes, MemoryBu
             return Response.reject(
                     ResponseCode.MESSAGE_ILLEGAL,
                     "the batch has more than " + max + " keys; send smaller batches, or raise TRIJET_NODE_HEAP");
-        if (queues.admit(target)) return null;
+        if (queues.admit(target, smallestHeapBytes)) return null;
         return Response.reject(
                 ResponseCode.SYSTEM_BUSY,
                 "queue " + target + " has had no message yet, and " + budget.reject(MemoryShare.INDEXES));

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// on which nodes are leaders. A client above a quota is throttled, and rejected once the delay would exceed the time
 /// that clients wait.
 public final class Quotas {
-    /// Of about 700 bytes each.
     static final int MAX_USAGES = 30_000;
     /// Instead of a shard, for what counts at the node as a whole.
     private static final int NODE = -1;
@@ -55,7 +54,7 @@ public final class Quotas {
         this.lane = lane;
         clock = environment.clock();
         held = new ThrottleQueue(lane, clock);
-        usages = new Usages(MAX_USAGES, clock.nanos());
+        usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos());
         clients = new ClientNames(lane);
         violations = new QuotaViolations(environment.meter(), clock.nanos());
         rejections = new QuotaRejections(shards, held, violations, clock);

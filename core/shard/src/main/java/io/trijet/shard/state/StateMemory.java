@@ -62,6 +62,13 @@ public final class StateMemory {
         return budget.limitBytes(MemoryShare.STATE);
     }
 
+    /// The smallest heap among the nodes with a replica of the shard.
+    public long smallestHeapBytes(int shard) {
+        long limit = limitBytes();
+        for (var peer : peers) if (peer.keeps(shard)) limit = Math.min(limit, peer.limitBytes);
+        return MemoryShare.STATE.heapBytesFor(limit);
+    }
+
     /// The size of this node's replica.
     public long bytes(int shard) {
         return parts.get(shard).bytes;

@@ -3,25 +3,36 @@ package io.trijet.shard.statistics;
 
 import io.trijet.environment.Address;
 import io.trijet.storage.index.QueueKey;
-import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /// The client that last pulled each queue for each consumer group on this replica. Beyond a limit, the least recently
 /// pulled entries are evicted. Owned by the shard's lane.
 public final class QueueReaders {
     static final int MAX_QUEUES = 10_000;
+    /// Without the characters of the names.
+    private static final int ENTRY_BYTES = 200;
 
     /// The address of a connection, and when it pulled.
     public record Reader(Address address, long nanos) {}
 
     private record Key(String group, QueueKey queue) {}
 
-    private final SequencedMap<Key, Reader> readers = new LinkedHashMap<>();
+    private final RecentTable<Key, Reader> readers;
+
+    QueueReaders(TrafficMemory memory) {
+        readers = new RecentTable<>(
+                MAX_QUEUES,
+                memory,
+                key -> ENTRY_BYTES + key.group.length() + key.queue.topic().length());
+    }
+
+    /// Called every second.
+    void trim() {
+        readers.evict(_ -> false);
+    }
 
     public void pulled(String group, QueueKey queue, Reader reader) {
-        readers.putLast(new Key(group, queue), reader);
-        if (readers.size() > MAX_QUEUES) readers.pollFirstEntry();
+        readers.put(new Key(group, queue), reader);
     }
 
     public Optional<Reader> of(String group, QueueKey queue) {

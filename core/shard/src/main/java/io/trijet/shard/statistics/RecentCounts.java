@@ -1,30 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.statistics;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Rolling counts of recent traffic by key. Keys without traffic for a day are dropped and, above `max` keys,
+/// Rolling counts of recent traffic by key. Keys without traffic for a day are dropped and, beyond the limits of a
+/// `RecentTable`,
 /// the least recently used ones. Owned by the shard's lane.
 final class RecentCounts<K> {
-    /// Looked at in one go.
-    private static final int MAX_AT_ONCE = 1000;
+    /// A key, without the characters of its names, and counts with a day of samples.
+    private static final int ENTRY_BYTES = 560;
 
-    private final int max;
-    /// The one that was used last comes last.
-    private final LinkedHashMap<K, RollingCounts> byKey = new LinkedHashMap<>(16, 0.75f, true);
+    private final RecentTable<K, RollingCounts> byKey;
 
-    RecentCounts(int max) {
-        this.max = max;
+    RecentCounts(int max, TrafficMemory memory, ToIntFunction<K> nameBytes) {
+        byKey = new RecentTable<>(max, memory, key -> ENTRY_BYTES + nameBytes.applyAsInt(key));
     }
 
     RollingCounts of(K key, int now) {
         var known = byKey.get(key);
         if (known != null) return known;
-        if (byKey.size() == max) byKey.pollFirstEntry();
         var counts = new RollingCounts(now);
         byKey.put(key, counts);
         return counts;
@@ -40,19 +38,15 @@ final class RecentCounts<K> {
 
     /// All counts of now, also idle ones.
     List<Map.Entry<K, RollingCounts>> all() {
-        return List.copyOf(byKey.entrySet());
+        return byKey.all();
     }
 
     void forgetIdle(int now) {
-        for (int i = 0; i < MAX_AT_ONCE && isIdle(byKey.firstEntry(), now); i++) byKey.pollFirstEntry();
+        byKey.evict(counts -> counts.isIdle(now));
     }
 
     void forget(Predicate<? super K> isGone) {
-        byKey.keySet().removeIf(isGone);
-    }
-
-    private static boolean isIdle(Map.@Nullable Entry<?, RollingCounts> entry, int now) {
-        return entry != null && entry.getValue().isIdle(now);
+        byKey.removeIf(isGone);
     }
 
     int size() {

@@ -16,7 +16,8 @@ public final class TrafficCounters {
     private final Clock clock;
     private final TrafficStatistics statistics;
     private final DayTotals days;
-    private final QueueReaders readers = new QueueReaders();
+    private final QueueReaders readers;
+    private final TrafficMemory memory;
     private final SampledTotal in = new SampledTotal();
     private final SampledTotal out = new SampledTotal();
     private final SampledTotal foundPulls = new SampledTotal();
@@ -28,9 +29,11 @@ public final class TrafficCounters {
     private long bytesIn;
     private long longestPullMillis;
 
-    public TrafficCounters(Clock clock) {
+    public TrafficCounters(Clock clock, TrafficMemory memory) {
+        this.memory = memory;
+        readers = new QueueReaders(memory);
         this.clock = clock;
-        statistics = new TrafficStatistics(clock);
+        statistics = new TrafficStatistics(clock, memory);
         days = new DayTotals(clock);
     }
 
@@ -83,7 +86,13 @@ public final class TrafficCounters {
     public void sample() {
         totals.forEach(SampledTotal::sample);
         statistics.sample();
+        readers.trim();
         days.look();
+    }
+
+    /// The replica is closed: its memory returns to the budget.
+    public void close() {
+        memory.account().set(0);
     }
 
     /// Messages that were appended.

@@ -47,18 +47,29 @@ public final class TrafficStatistics {
     private final RollingCounts putByUsers = new RollingCounts(0);
     private final RollingCounts got = new RollingCounts(0);
     private final RollingCounts gotByUsers = new RollingCounts(0);
-    private final RecentCounts<String> topics = new RecentCounts<>(MAX_KEYS);
-    private final RecentCounts<String> senders = new RecentCounts<>(MAX_KEYS);
-    private final RecentCounts<Producer> producers = new RecentCounts<>(MAX_PRODUCERS);
-    private final RecentCounts<Consumption> consumptions = new RecentCounts<>(MAX_KEYS);
-    private final RecentCounts<Consumption> sentBack = new RecentCounts<>(MAX_KEYS);
-    private final RecentCounts<QueueConsumption> queueConsumptions = new RecentCounts<>(MAX_QUEUES);
+    private final RecentCounts<String> topics;
+    private final RecentCounts<String> senders;
+    private final RecentCounts<Producer> producers;
+    private final RecentCounts<Consumption> consumptions;
+    private final RecentCounts<Consumption> sentBack;
+    private final RecentCounts<QueueConsumption> queueConsumptions;
     /// As of the last second.
     private int beat;
 
-    public TrafficStatistics(Clock clock) {
+    public TrafficStatistics(Clock clock, TrafficMemory memory) {
         this.clock = clock;
         startNanos = clock.nanos();
+        topics = new RecentCounts<>(MAX_KEYS, memory, String::length);
+        // A sender's name may have characters of two bytes.
+        senders = new RecentCounts<>(MAX_KEYS, memory, sender -> 2 * sender.length());
+        producers = new RecentCounts<>(
+                MAX_PRODUCERS, memory, one -> one.topic.length() + 2 * one.sender.length() + one.host.length());
+        consumptions = new RecentCounts<>(MAX_KEYS, memory, one -> one.group.length() + one.topic.length());
+        sentBack = new RecentCounts<>(MAX_KEYS, memory, one -> one.group.length() + one.topic.length());
+        queueConsumptions = new RecentCounts<>(
+                MAX_QUEUES,
+                memory,
+                one -> one.group.length() + one.queue.topic().length());
     }
 
     /// Called every second.

@@ -3,6 +3,7 @@ package io.trijet.shard.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryBudget;
 import io.trijet.protocol.body.DayTraffic;
 import io.trijet.protocol.body.DayTraffic.Row;
 import io.trijet.protocol.json.Json;
@@ -15,7 +16,8 @@ final class DayTrafficSearchTest {
     private static final long HOUR = 3_600_000_000_000L;
 
     private final World world = new World(1);
-    private final TrafficStatistics statistics = new TrafficStatistics(new VirtualClock(world));
+    private final TrafficStatistics statistics =
+            new TrafficStatistics(new VirtualClock(world), new TrafficMemory(MemoryBudget.standard(), () -> 1));
 
     private DayTraffic found() {
         statistics.sample();

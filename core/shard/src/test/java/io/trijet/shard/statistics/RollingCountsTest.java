@@ -3,6 +3,7 @@ package io.trijet.shard.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryBudget;
 import java.util.ArrayDeque;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -73,7 +74,7 @@ final class RollingCountsTest {
 
     @Test
     void those_that_are_idle_longest_are_forgotten_first() {
-        var recent = new RecentCounts<Integer>(100);
+        var recent = new RecentCounts<Integer>(100, new TrafficMemory(MemoryBudget.standard(), () -> 1), _ -> 0);
         for (int key = 0; key < 100; key++) recent.of(key, 0).add(0, 1, 1, 0);
         recent.of(0, 1).add(1, 1, 1, 0);
         recent.of(100, 1).add(1, 1, 1, 0);

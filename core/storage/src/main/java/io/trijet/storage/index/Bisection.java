@@ -3,8 +3,8 @@ package io.trijet.storage.index;
 
 import java.util.List;
 import java.util.function.Predicate;
-/// Binary search by a condition.
 
+/// Binary search by a condition.
 final class Bisection {
     private Bisection() {}
 

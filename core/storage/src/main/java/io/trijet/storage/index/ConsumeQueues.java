@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,9 +86,10 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// True if the queue has had a message, or memory is now set aside for it. Asked on the leader, before a send.
-    public boolean admit(QueueKey key) {
+    /// `heapBytes` returns the heap of the smallest replica.
+    public boolean admit(QueueKey key, LongSupplier heapBytes) {
         if (queues.isKnownOrExpected(key)) return true;
-        if (!memory.hasResidentRoom(KnownQueues.heapBytes(key))) return false;
+        if (!memory.hasResidentRoom(KnownQueues.heapBytes(key), heapBytes.getAsLong())) return false;
         queues.expect(key);
         account();
         return true;

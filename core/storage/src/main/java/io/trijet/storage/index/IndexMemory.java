@@ -4,14 +4,14 @@ package io.trijet.storage.index;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
 /// Divides the share `INDEXES` of a node's memory budget among the indexes of all its shards. Thread-safe.
 ///
 /// What an index knows about each queue is *resident*: it cannot be evicted, so new queues are admitted only up to
 /// three quarters of the share. The rest is divided equally among the indexes that have received entries. Each writes
 /// a run before it exceeds its *allowance*, whether it is fed on a leader, on a follower or during recovery.
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-
 public final class IndexMemory {
     private final MemoryBudget budget;
     private final long shareBytes;
@@ -22,7 +22,11 @@ public final class IndexMemory {
     public IndexMemory(MemoryBudget budget) {
         this.budget = budget;
         shareBytes = budget.limitBytes(MemoryShare.INDEXES);
-        maxResidentBytes = shareBytes / 4 * 3;
+        maxResidentBytes = maxResidentBytes(budget.heapBytes());
+    }
+
+    private static long maxResidentBytes(long heapBytes) {
+        return MemoryShare.INDEXES.reservedBytes(heapBytes) / 4 * 3;
     }
 
     /// For indexes that are opened outside a running node.
@@ -32,7 +36,7 @@ public final class IndexMemory {
 
     /// The most keys that one record may have. A run ends between records, so they are all in memory for a moment.
     public long maxKeysPerRecord() {
-        return shareBytes / 2 / KeyEntries.BYTES;
+        return shareBytes / 4 / KeyEntries.BYTES;
     }
 
     Portion open() {
@@ -50,8 +54,9 @@ public final class IndexMemory {
             return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
         }
 
-        boolean hasResidentRoom(long bytes) {
-            return allResidentBytes.get() + bytes <= maxResidentBytes;
+        /// True if a node with this heap could hold what this node does, and so many more bytes.
+        boolean hasResidentRoom(long bytes, long heapBytes) {
+            return allResidentBytes.get() + bytes <= maxResidentBytes(heapBytes);
         }
 
         /// Reports what the index holds now; `working` is what counts toward its allowance.

@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
-/// The queues that have had a message, by key and in the order of their numbers, and the heap that they take.
-///
-/// Owned by `ConsumeQueues`.
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
+/// The queues that have had a message, by key and in the order of their numbers, and the heap that they take.
+///
+/// Owned by `ConsumeQueues`.
 final class KnownQueues {
     /// A `ConsumeQueue`, its key, its entries here and in `QueueRanges`, and its place in `PendingQueues`.
     private static final int QUEUE_BYTES = 200;

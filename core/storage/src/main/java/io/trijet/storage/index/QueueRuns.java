@@ -6,8 +6,6 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-/// Finds the extents of queues in the runs. It reads their tables through a cache, so memory does not grow with the
-/// number of queues multiplied by the number of runs. Owned by `ConsumeQueues`.
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// Finds the extents of queues in the runs. It reads their tables through a cache, so memory does not grow with the
+/// number of queues multiplied by the number of runs. Owned by `ConsumeQueues`.
 final class QueueRuns {
     private static final int RECENT_EXTENTS = 256;
 

@@ -2,10 +2,10 @@
 package io.trijet.storage.index;
 
 import java.util.ArrayDeque;
+
 /// Allocates the blocks of one index's `LongRows`, counts their bytes, and reuses those of full size.
 ///
 /// Owned by the shard's lane.
-
 final class RowBlocks {
     /// A block's header, and the objects of a queue that exist only while it has a block.
     private static final int OVERHEAD_BYTES = 96;

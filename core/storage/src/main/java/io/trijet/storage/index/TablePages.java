@@ -5,12 +5,12 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+
 /// A sparse index of a run's `QueueTable`, which finds a queue's line on disk without holding anything per queue.
 ///
 /// It divides the table into pages, and knows the range of `ConsumeQueue.number` in each. Tables list queues in the
 /// order of their numbers, so one page can have a given queue. Only a queue that was recreated can be out of order;
 /// then the ranges overlap, and several pages are read. Immutable once the table is complete.
-
 final class TablePages {
     /// Lines per page.
     static final int LINES = 64;

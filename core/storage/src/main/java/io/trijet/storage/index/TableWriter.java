@@ -6,9 +6,9 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-/// Writes the `QueueTable` of a new run page by page, so that it is never in memory as a whole.
 import org.jspecify.annotations.Nullable;
 
+/// Writes the `QueueTable` of a new run page by page, so that it is never in memory as a whole.
 final class TableWriter {
     private final TablePages pages = new TablePages();
     private final List<QueueTable.Line> lines = new ArrayList<>();

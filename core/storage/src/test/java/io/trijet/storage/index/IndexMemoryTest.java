@@ -2,7 +2,6 @@
 package io.trijet.storage.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// The indexes of several shards under one small budget, with the default `IndexConfig`, which alone would hold all.
 
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/// The indexes of several shards under one small budget, with the default `IndexConfig`, which alone would hold all.
 final class IndexMemoryTest {
     private final World world = new World(1);
     private final SimulatedNode node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
@@ -106,14 +106,18 @@ final class IndexMemoryTest {
         var second = queues(1, IndexConfig.DEFAULT);
         append(second, 0);
         long admitted = IntStream.range(0, 20_000)
-                .filter(queue -> first.admit(key(queue)))
+                .filter(queue -> first.admit(key(queue), budget::heapBytes))
                 .count();
         assertThat(admitted).isBetween(9_000L, 10_000L);
-        assertThat(second.admit(key(20_000))).isFalse();
-        assertThat(second.admit(key(0))).as("has a message").isTrue();
-        assertThat(first.admit(key(1))).as("is expected").isTrue();
+        assertThat(second.admit(key(20_000), budget::heapBytes)).isFalse();
+        assertThat(second.admit(key(0), budget::heapBytes)).as("has a message").isTrue();
+        assertThat(first.admit(key(1), budget::heapBytes)).as("is expected").isTrue();
         first.topicDeleted(key(0).topic(), 0);
-        assertThat(second.admit(key(20_000))).isTrue();
+        first.fedTo(100);
+        assertThat(second.admit(key(20_000), () -> budget.heapBytes() / 2))
+                .as("with a smaller replica")
+                .isFalse();
+        assertThat(second.admit(key(20_000), budget::heapBytes)).isTrue();
     }
 
     /// A queue that is recreated between two runs, and continues its offsets, changes its place in the tables.

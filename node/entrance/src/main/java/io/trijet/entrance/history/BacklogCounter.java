@@ -6,7 +6,9 @@ import io.trijet.shard.activity.Backlogs.Backlog;
 import io.trijet.shard.activity.Backlogs.Standstill;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,17 +19,22 @@ import java.util.function.Predicate;
 /// backlog. Used by one thread.
 ///
 /// Topics that a running group no longer subscribes to are excluded, as are messages already delivered to a POP
-/// consumer.
+/// consumer. If more queues have a backlog than fit in memory, those that stand still stay, and the others are watched
+/// in turns.
 public final class BacklogCounter {
     /// Consumers commit every 5 s, and one that filters may wait 15 s for the response that advances its offset.
     public static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
     static final int MAX_NAMED = 20;
+    /// The heap for one watched queue, with a part of its group's map.
+    public static final int QUEUE_BYTES = 100;
 
     private final Predicate<String> isPaused;
     private final BiPredicate<String, String> wants;
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
+    /// Of the queues that are not known to stand still, how many have had their turn.
+    private int passedCount;
 
     /// `wants` returns whether a group still subscribes to a topic.
     public BacklogCounter(Predicate<String> isPaused, BiPredicate<String, String> wants) {
@@ -35,23 +42,61 @@ public final class BacklogCounter {
         this.wants = wants;
     }
 
-    public Backlog count(NodeView.ShardView shard, long nowNanos) {
-        long passedMillis = (nowNanos - beforeNanos) / 1_000_000;
-        var standing = new HashMap<String, Map<QueueKey, Standstill>>();
-        long[] sum = {0};
-        shard.forEachLag(lag -> {
-            if (lag.messages() == 0 || !wants.test(lag.group(), lag.queue().topic())) return;
-            sum[0] += lag.messages();
-            if (lag.messages() == lag.inFlight() || isPaused.test(lag.group())) return;
-            long offset = shard.state().offset(lag.group(), lag.queue()).orElse(-1);
-            var earlier = before.getOrDefault(lag.group(), Map.of()).get(lag.queue());
-            long millis = earlier != null && earlier.queueOffset() == offset ? earlier.millis() + passedMillis : 0;
-            standing.computeIfAbsent(lag.group(), _ -> new HashMap<>())
-                    .put(lag.queue(), new Standstill(offset, millis));
-        });
-        before = standing;
+    /// Watches at most `maxQueues`.
+    public Backlog count(NodeView.ShardView shard, long nowNanos, int maxQueues) {
+        var round = new Round(shard, (nowNanos - beforeNanos) / 1_000_000, maxQueues);
+        shard.forEachLag(round::add);
+        round.watchCandidates();
+        before = round.standing;
         beforeNanos = nowNanos;
-        return new Backlog(sum[0], standing, longest(standing));
+        return new Backlog(round.sum, round.standing, longest(round.standing));
+    }
+
+    public long heapBytes() {
+        return QUEUE_BYTES * before.values().stream().mapToLong(Map::size).sum();
+    }
+
+    /// One pass over the consumer offsets.
+    private final class Round {
+        private final NodeView.ShardView shard;
+        private final long passedMillis;
+        private final Map<String, Map<QueueKey, Standstill>> standing = new HashMap<>();
+        private final List<NodeView.Lag> candidates = new ArrayList<>();
+        private int room;
+        private int otherCount;
+        private long sum;
+
+        Round(NodeView.ShardView shard, long passedMillis, int room) {
+            this.shard = shard;
+            this.passedMillis = passedMillis;
+            this.room = room;
+        }
+
+        void add(NodeView.Lag lag) {
+            if (lag.messages() == 0 || !wants.test(lag.group(), lag.queue().topic())) return;
+            sum += lag.messages();
+            if (lag.messages() == lag.inFlight() || isPaused.test(lag.group())) return;
+            var earlier = before.getOrDefault(lag.group(), Map.of()).get(lag.queue());
+            if (earlier != null && earlier.queueOffset() == offset(lag) && room > 0)
+                watch(lag, earlier.millis() + passedMillis);
+            else if (otherCount++ >= passedCount && candidates.size() < room) candidates.add(lag);
+        }
+
+        void watchCandidates() {
+            int count = Math.min(room, candidates.size());
+            for (var lag : candidates.subList(0, count)) watch(lag, 0);
+            passedCount = passedCount + count < otherCount ? passedCount + count : 0;
+        }
+
+        private void watch(NodeView.Lag lag, long millis) {
+            standing.computeIfAbsent(lag.group(), _ -> HashMap.newHashMap(1))
+                    .put(lag.queue(), new Standstill(offset(lag), millis));
+            room--;
+        }
+
+        private long offset(NodeView.Lag lag) {
+            return shard.state().offset(lag.group(), lag.queue()).orElse(-1);
+        }
     }
 
     private static SortedMap<String, Long> longest(Map<String, Map<QueueKey, Standstill>> standing) {

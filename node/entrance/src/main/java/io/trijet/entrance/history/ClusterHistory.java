@@ -25,6 +25,8 @@ public final class ClusterHistory {
     static final int MAX_EVENTS = 3_000;
     static final int MAX_SHOWN_EVENTS = 500;
     static final int MAX_POINTS = 360;
+    /// The heap of a sample, or of an event without its text.
+    private static final int ENTRY_BYTES = 150;
 
     /// An event with its origin: the node, the start of its process, and the event's number there.
     record Noted(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
@@ -46,6 +48,14 @@ public final class ClusterHistory {
 
     private void advance(Noted event) {
         cursors.put(event.node, new Cursor(event.startedMillis, event.number));
+    }
+
+    /// Does not depend on the number of nodes or shards.
+    public long heapBytes() {
+        return (long) ENTRY_BYTES * samples.entries().size()
+                + events.entries().stream()
+                        .mapToLong(event -> (long) ENTRY_BYTES + event.text.length() + event.who.length())
+                        .sum();
     }
 
     public Cursor cursorOf(String node) {

@@ -24,13 +24,13 @@ import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
 import io.trijet.shard.config.NodeList.Role;
 import io.trijet.storage.DamagedRange;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Builds the control API's responses about the node itself. Pure.
 final class ApiViews {
@@ -199,17 +199,15 @@ final class ApiViews {
         return lags;
     }
 
-    static List<QueueRow> queues(NodeView view) {
-        var rows = new ArrayList<QueueRow>();
-        for (var shard : view.shards())
-            for (var queue : shard.queues())
-                rows.add(new QueueRow(
-                        shard.name(),
-                        queue.queue().topic(),
-                        queue.queue().queueId(),
-                        queue.minOffset(),
-                        queue.maxOffset()));
-        return rows;
+    static Stream<QueueRow> queues(NodeView view) {
+        return view.shards().stream()
+                .flatMap(shard -> shard.ranges().entrySet().stream()
+                        .map(queue -> new QueueRow(
+                                shard.name(),
+                                queue.getKey().topic(),
+                                queue.getKey().queueId(),
+                                queue.getValue().minOffset(),
+                                queue.getValue().maxOffset())));
     }
 
     static List<ClientRow> clients(NodeView view) {

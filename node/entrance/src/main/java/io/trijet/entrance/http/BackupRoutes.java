@@ -19,7 +19,6 @@ import io.trijet.storage.kept.KeptFetchResponse;
 import io.trijet.storage.kept.KeptPoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.function.Consumer;
@@ -100,7 +99,11 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
     private void records(ServerRequest request, ServerResponse response) {
         var piece = queries.backupPiece(shard(request), ControlApi.position(request, "from"));
         rejectDeleted(piece);
-        response.header(HeaderNames.CONTENT_TYPE, BYTES).send(piece.records().toArray(ValueLayout.JAVA_BYTE));
+        var records = piece.records();
+        queries.held().send(records.byteSize(), () -> {
+            response.contentLength(records.byteSize());
+            ResponseBody.send(response, BYTES, body -> body.write(records));
+        });
     }
 
     private static void rejectDeleted(BackupPiece piece) {

@@ -141,11 +141,23 @@ final class ConsoleRoutes {
         return MessageText.whole(group.isPresent() ? deadLetters.find(group.get(), id) : tracer.find(id));
     }
 
-    private static void answer(HttpRouting.Builder routing, String name, Function<ServerRequest, ?> page) {
+    private void answer(HttpRouting.Builder routing, String name, Function<ServerRequest, ?> page) {
         ControlApi.get(routing, "/v1/console/" + name, (request, response) -> {
             response.header(HeaderNames.CACHE_CONTROL, "no-store");
-            send(response, page.apply(request));
+            var built = page.apply(request);
+            long bytes = messageBytes(built);
+            if (bytes == 0) send(response, built);
+            else node.held().send(bytes, () -> send(response, built));
         });
+    }
+
+    /// The heap of the messages that a page shows.
+    private static long messageBytes(Object page) {
+        if (page instanceof MessagePage.StoredBody body) return body.base64().length();
+        if (!(page instanceof MessagePage found)) return 0;
+        return found.messages().stream()
+                .mapToLong(one -> MessageRow.heapBytes(one.message()))
+                .sum();
     }
 
     /// A browser that goes here is sent to the provider where people log in. Without one, or if `user` says so,

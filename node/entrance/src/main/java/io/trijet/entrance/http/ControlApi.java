@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The control API: its HTTP server and the read-only routes.
 ///
@@ -153,17 +154,13 @@ public final class ControlApi implements AutoCloseable {
         // HAProxy's health checks use OPTIONS by default.
         routing.options("/health/live", (_, response) -> live(response))
                 .options("/health/ready", (_, response) -> ready(response));
-        get(
-                routing,
-                "/metrics",
-                (_, response) -> response.header(HeaderNames.CONTENT_TYPE, PrometheusText.CONTENT_TYPE)
-                        .send(metrics.write(queries.view(), queries.health().isReady(), queries::storedMillis)));
+        get(routing, "/metrics", (_, response) -> metrics(response));
         get(routing, "/v1/node", (_, response) -> send(response, ApiViews.node(facts.get(), queries.view())));
         get(routing, "/v1/replication", this::replication);
-        list(routing, "topics", ApiViews::topics);
-        list(routing, "groups", ApiViews::groups);
-        list(routing, "queues", ApiViews::queues);
-        list(routing, "clients", ApiViews::clients);
+        list(routing, "topics", view -> ApiViews.topics(view)::stream);
+        list(routing, "groups", view -> ApiViews.groups(view)::stream);
+        list(routing, "queues", view -> () -> ApiViews.queues(view));
+        list(routing, "clients", view -> ApiViews.clients(view)::stream);
         get(routing, "/v1/access", this::access);
         get(routing, "/v1/log/checksum", this::checksum);
         get(routing, "/v1/log/unserved", this::unserved);
@@ -212,12 +209,19 @@ public final class ControlApi implements AutoCloseable {
         routing.route(Method.predicate(Method.GET, Method.HEAD), PathMatchers.create(path), handler);
     }
 
-    private void list(HttpRouting.Builder routing, String name, Function<NodeView, List<?>> rowsOf) {
+    private void list(HttpRouting.Builder routing, String name, Function<NodeView, Supplier<Stream<?>>> rowsOf) {
         get(routing, "/v1/" + name, (request, response) -> {
             var rows = rowsOf.apply(queries.requiredView());
             if (wantsTable(request)) sendTable(response, rows);
-            else send(response, Map.of(name, rows));
+            else send(response, Map.of(name, rows.get()));
         });
+    }
+
+    private void metrics(ServerResponse response) {
+        ResponseBody.send(
+                response,
+                PrometheusText.CONTENT_TYPE,
+                body -> metrics.write(queries.view(), queries.health().isReady(), queries, body));
     }
 
     private String firstShard() {
@@ -284,7 +288,7 @@ public final class ControlApi implements AutoCloseable {
 
     private void replication(ServerRequest request, ServerResponse response) {
         var view = queries.requiredView();
-        if (wantsTable(request)) sendTable(response, ApiViews.replicaRows(view));
+        if (wantsTable(request)) sendTable(response, ApiViews.replicaRows(view)::stream);
         else send(response, ApiViews.replication(view, queries.health(), queries.zones()));
     }
 
@@ -312,15 +316,14 @@ public final class ControlApi implements AutoCloseable {
         var shard = shard(request);
         long from = position(request, "from");
         var found = Problem.checked("GET /v1/replication lists the broker names", () -> queries.unserved(shard, from));
-        send(
-                response,
-                new UnservedRange(
-                        shard,
-                        found.safeEnd(),
-                        found.from(),
-                        found.to(),
-                        found.end(),
-                        Optional.of(found.messages().asByteBuffer())));
+        var range = new UnservedRange(
+                shard,
+                found.safeEnd(),
+                found.from(),
+                found.to(),
+                found.end(),
+                Optional.of(found.messages().asByteBuffer()));
+        queries.held().send(found.messages().byteSize(), () -> send(response, range));
     }
 
     static long position(ServerRequest request, String name) {

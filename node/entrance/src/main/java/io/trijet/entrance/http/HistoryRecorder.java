@@ -9,6 +9,7 @@ import io.trijet.entrance.history.BacklogCounter;
 import io.trijet.entrance.history.ClusterHistory;
 import io.trijet.entrance.history.MemberWatch;
 import io.trijet.entrance.history.Sampler;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.MessageModel;
@@ -17,6 +18,7 @@ import io.trijet.protocol.body.ShardTotals;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.activity.Backlogs;
 import io.trijet.shard.activity.NodeEvents;
+import io.trijet.shard.statistics.StatisticsPart;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -92,12 +94,18 @@ final class HistoryRecorder implements AutoCloseable {
                 broker.config().self().name() + " has started, version " + ProcessFacts.buildVersion(),
                 "");
         var watch = new MemberWatch(events);
+        var memory = broker.parts().environment().memory().open(MemoryShare.STATISTICS);
         long dueNanos = System.nanoTime();
         for (boolean isClosed = closed.getCount() == 0; !isClosed; isClosed = isClosedSoon()) {
             boolean isDue = System.nanoTime() - dueNanos >= 0;
             if (isDue) dueNanos = Math.max(dueNanos + ClusterHistory.STEP.toNanos(), System.nanoTime());
             try {
                 look(broker, watch, kept, isDue);
+                if (isDue)
+                    memory.set(kept.heapBytes()
+                            + counters.values().stream()
+                                    .mapToLong(BacklogCounter::heapBytes)
+                                    .sum());
             } catch (RuntimeException | AssertionError e) {
                 if (isDue && closed.getCount() > 0) LOG.warn("history has a gap", e);
             }
@@ -126,12 +134,16 @@ final class HistoryRecorder implements AutoCloseable {
     }
 
     private void countBacklogs(BrokerNode broker, NodeView view) {
+        long maxBytes = StatisticsPart.STANDSTILLS.limitBytes(
+                broker.parts().environment().memory());
+        int maxQueues =
+                (int) (maxBytes / BacklogCounter.QUEUE_BYTES / view.shards().size());
         var counted = new HashMap<String, Backlogs.Backlog>();
         for (var shard : view.shards())
             counted.put(
                     shard.name(),
                     counters.computeIfAbsent(shard.name(), name -> counter(broker, name))
-                            .count(shard, System.nanoTime()));
+                            .count(shard, System.nanoTime(), maxQueues));
         broker.parts().backlogs().publish(counted);
     }
 

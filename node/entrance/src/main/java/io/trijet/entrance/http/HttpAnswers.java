@@ -6,15 +6,22 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.trijet.api.answer.AnswerJson;
 import io.trijet.runtime.text.Table;
+import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
 
 /// Writes the control API's responses: JSON that ends with a newline, a table for `?format=table`, or a
 /// problem.
 final class HttpAnswers {
     private static final TypeReference<LinkedHashMap<String, Object>> FIELDS = new TypeReference<>() {};
+
+    /// The server must recognize its own exception for a closed connection.
+    private static final ObjectWriter JSON = AnswerJson.MAPPER.writer().without(SerializationFeature.WRAP_EXCEPTIONS);
 
     private HttpAnswers() {}
 
@@ -29,7 +36,10 @@ final class HttpAnswers {
     }
 
     private static void send(ServerResponse response, String type, Object page) {
-        response.header(HeaderNames.CONTENT_TYPE, type).send(written(page));
+        ResponseBody.send(response, type, body -> {
+            JSON.writeValue(new OutputStreamWriter(body, StandardCharsets.UTF_8), page);
+            body.write("\n");
+        });
     }
 
     /// The encoded response body.
@@ -42,11 +52,11 @@ final class HttpAnswers {
     }
 
     /// A column for each field of the rows.
-    static void sendTable(ServerResponse response, List<?> rows) {
-        var fields = rows.stream()
-                .map(row -> AnswerJson.MAPPER.convertValue(row, FIELDS))
-                .toList();
-        response.header(HeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8")
-                .send(Table.of(fields).getBytes(StandardCharsets.UTF_8));
+    static void sendTable(ServerResponse response, Supplier<Stream<?>> rows) {
+        ResponseBody.send(
+                response,
+                "text/plain; charset=utf-8",
+                body -> Table.write(
+                        () -> rows.get().map(row -> AnswerJson.MAPPER.convertValue(row, FIELDS)), body::write));
     }
 }

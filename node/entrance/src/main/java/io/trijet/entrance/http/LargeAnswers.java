@@ -34,7 +34,13 @@ final class LargeAnswers {
                 "/v1/backup/checkpoint",
                 "/v1/log/unserved");
         limit(2, "/v1/topics", "/v1/groups", "/v1/queues", "/v1/clients");
-        limit(4, "/v1/console/topics", "/v1/console/traffic", "/v1/console/consumers", "/v1/console/consumer");
+        limit(
+                4,
+                "/v1/console/topics",
+                "/v1/console/topic",
+                "/v1/console/traffic",
+                "/v1/console/consumers",
+                "/v1/console/consumer");
         limit(4, "/v1/console/history", "/v1/console/users", "/v1/console/quotas", "/v1/console/reset-preview");
         limit(4, "/metrics");
     }

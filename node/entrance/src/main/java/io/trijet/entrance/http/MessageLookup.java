@@ -21,6 +21,8 @@ import java.util.function.Function;
 final class MessageLookup {
     private static final int MAX_FOUND = 32;
     private static final int MAX_TEXT = 64 * 1024;
+    /// The heap for the result of a search by key. Beyond it the oldest messages are left out.
+    private static final long MAX_FOUND_BYTES = 8 << 20;
 
     private final NodeQueries node;
     private final ClusterQueries cluster;
@@ -104,17 +106,26 @@ final class MessageLookup {
                 "endTimestamp",
                 Long.toString(Long.MAX_VALUE));
         var shards = node.requiredView().shards();
-        var asked = shards.stream()
-                .map(shard -> cluster.messages(shard.name(), RequestCode.QUERY_MESSAGE, fields))
-                .toList();
         var rows = new ArrayList<MessageRow>();
         for (int number = 0; number < shards.size(); number++) {
-            var bytes = asked.get(number).await();
+            // One shard at a time, because each may respond with megabytes.
+            var bytes = cluster.messages(shards.get(number).name(), RequestCode.QUERY_MESSAGE, fields)
+                    .await();
             if (bytes.isEmpty()) continue;
             for (var message : MessageCodec.decodeAll(bytes.get()))
-                rows.add(MessageRow.of(message, number, shards.get(number).name(), MAX_TEXT));
+                keepNewest(
+                        rows, MessageRow.of(message, number, shards.get(number).name(), MAX_TEXT));
         }
-        rows.sort(Comparator.reverseOrder());
         return rows;
+    }
+
+    private static void keepNewest(List<MessageRow> rows, MessageRow added) {
+        rows.add(added);
+        rows.sort(Comparator.reverseOrder());
+        long bytes = rows.stream()
+                .mapToLong(row -> MessageRow.heapBytes(row.message()))
+                .sum();
+        while (bytes > MAX_FOUND_BYTES)
+            bytes -= MessageRow.heapBytes(rows.removeLast().message());
     }
 }

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 
 /// One message for display, in the order in which the messages of a topic are listed.
 record MessageRow(Position position, FoundMessage message) implements Comparable<MessageRow> {
+    /// An entry of a map with two strings, without their characters.
+    private static final int PROPERTY_BYTES = 112;
+
     /// A message's place in its topic: by time, then by queue. `shard` is the number of a broker name.
     record Position(long millis, int shard, int queueId, long queueOffset) implements Comparable<Position> {
         private static final Comparator<Position> ORDER = Comparator.comparingLong(Position::millis)
@@ -70,6 +73,16 @@ record MessageRow(Position position, FoundMessage message) implements Comparable
                 properties,
                 Optional.of(MessageText.of(message, maxText)));
         return new MessageRow(position, found);
+    }
+
+    /// The heap that the message's properties and text take.
+    static long heapBytes(FoundMessage message) {
+        long bytes = message.body().map(body -> body.text().length()).orElse(0);
+        for (var property : message.properties().entrySet())
+            bytes += PROPERTY_BYTES
+                    + property.getKey().length()
+                    + property.getValue().length();
+        return bytes;
     }
 
     @Override

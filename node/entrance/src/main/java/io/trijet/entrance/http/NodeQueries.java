@@ -7,11 +7,12 @@ import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.ChecksumCaller;
 import io.trijet.broker.log.QueuePage;
+import io.trijet.broker.log.QueuePlace;
 import io.trijet.broker.log.UnservedMessages;
 import io.trijet.broker.upgrade.UpgradeOutcome;
 import io.trijet.broker.view.NodeView;
 import io.trijet.entrance.login.Person;
-import io.trijet.entrance.metrics.StoredTimes.Place;
+import io.trijet.entrance.metrics.MessageLocator;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.OperatorAccess;
@@ -29,12 +30,10 @@ import io.trijet.storage.kept.KeptFetchResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,7 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Sends queries to the node and waits for the results, each with a deadline. For virtual threads only.
-public final class NodeQueries {
+public final class NodeQueries implements MessageLocator {
     private static final Duration QUICK = Duration.ofSeconds(1);
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -50,6 +49,8 @@ public final class NodeQueries {
     private final Supplier<Optional<String>> portTrouble;
     private final Supplier<Optional<String>> preparing;
     private final BlockedLoopDetector loops;
+    private final HeldResponses held =
+            new HeldResponses(() -> known().parts().environment().memory());
     private final Supplier<List<String>> warnings;
 
     /// `node` is empty until the log is recovered; `portTrouble` says why a port for clients is closed that should be
@@ -246,24 +247,26 @@ public final class NodeQueries {
         return node.get();
     }
 
+    HeldResponses held() {
+        return held;
+    }
+
     BrokerNode known() {
         return node.get().orElseThrow(Problem::notYet);
     }
 
-    /// When messages were stored, of those that this node's replicas read in time.
-    Map<Place, Long> storedMillis(List<Place> places) {
-        var read = new ConcurrentHashMap<Place, Long>();
-        NodeQueries.<Boolean>ask(QUICK, whenDone -> {
-            var missing = new AtomicInteger(places.size());
-            for (var place : places) {
-                var wanted = new QueuePage.Wanted(place.queue(), new QueuePage.Start.Offset(place.offset()), false, 1);
-                known().queuePage(place.shard(), wanted, page -> {
-                    for (var message : page.messages()) read.put(place, MessageCodec.storeTimestamp(message, 0));
-                    if (missing.decrementAndGet() == 0) whenDone.accept(true);
-                });
-            }
-        });
-        return Map.copyOf(read);
+    @Override
+    public List<Long> positions(String shard, List<QueuePlace> places) {
+        return NodeQueries.<List<Long>>ask(QUICK, answer -> known().positions(shard, places, answer::accept))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<Long> storedMillis(String shard, QueuePlace place) {
+        var wanted = new QueuePage.Wanted(place.queue(), new QueuePage.Start.Offset(place.queueOffset()), false, 1);
+        return NodeQueries.<QueuePage>ask(QUICK, answer -> known().queuePage(shard, wanted, answer::accept))
+                .flatMap(page -> page.messages().stream().findFirst())
+                .map(message -> MessageCodec.storeTimestamp(message, 0));
     }
 
     private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> query) {

@@ -1,98 +1,143 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.metrics;
 
-import io.trijet.entrance.metrics.StoredTimes.Place;
-import io.trijet.storage.index.QueueKey;
-import io.trijet.storage.index.QueueRange;
+import io.trijet.broker.log.QueuePlace;
+import io.trijet.broker.view.NodeView;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.shard.statistics.StatisticsPart;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
-/// Estimates how long messages have been waiting for their consumers.
+/// Estimates how long messages have been waiting for their consumers. Thread-safe.
 ///
-/// The age comes from the queues' end offsets at earlier scrapes, so it is accurate to the scrape interval and needs no
-/// message reads. Only messages stored before this process's first scrape are read for their store time: a few per
-/// scrape, and each only once. Any thread.
+/// The index gives the position of a message, and a `LogTimeline` the time of that position, so nothing is held per
+/// queue. Only messages stored before this process's first scrape are read. A result is remembered, within
+/// `StatisticsPart.LAG_AGES`, until the consumer group moves on.
 final class LagAges {
-    /// Beyond this the samples are thinned out, so older ages are less precise.
-    static final int MAX_SAMPLES = 256;
     /// Until the others are read, they are as old as the first scrape, at least.
     static final int READ_PER_SCRAPE = 64;
+    /// The time that a scrape spends on lookups. The next scrape continues where it ran out.
+    static final Duration LOOKUP_TIME = Duration.ofSeconds(2);
+
+    private static final int KNOWN_BYTES = 110;
 
     private final LongSupplier nanos;
     private final LongSupplier wallMillis;
-    /// Replaced, never changed; of two scrapes at the same time one may be missing.
-    private volatile List<Sample> samples = List.of();
-    /// When messages were stored that are older than the first sample. Replaced like `samples`.
-    private volatile Map<Place, Long> stored = Map.of();
+    private final MemoryAccount memory;
+    private final long maxBytes;
+    private final Map<String, LogTimeline> timelines = new ConcurrentHashMap<>();
+    private final Map<TopicLag.Series, Known> known = new ConcurrentHashMap<>();
+    /// The number of lags that have had their turn for a lookup.
+    private volatile int passedCount;
 
-    /// Offsets of each shard's queues at one time. The maps are those of the broker, which never change.
-    private record Sample(long nanos, Map<String, SortedMap<QueueKey, QueueRange>> ranges) {
-        /// True if the queue had a message at the place by then.
-        boolean has(Place place) {
-            var known = ranges.get(place.shard());
-            var range = known == null ? null : known.get(place.queue());
-            return range != null && range.maxOffset() > place.offset();
+    /// When a message was stored. Unless `isFinal`, it may be older.
+    private record Stored(long nanos, boolean isFinal) {
+        Stored earlier(Stored other) {
+            return new Stored(other.nanos - nanos < 0 ? other.nanos : nanos, isFinal && other.isFinal);
         }
     }
 
-    LagAges(LongSupplier nanos, LongSupplier wallMillis) {
+    /// The oldest message of the lag with this fingerprint, and the last scrape that asked for it.
+    private record Known(long fingerprint, Stored stored, long seenNanos) {}
+
+    LagAges(MemoryBudget budget, LongSupplier nanos, LongSupplier wallMillis) {
         this.nanos = nanos;
         this.wallMillis = wallMillis;
+        memory = budget.open(MemoryShare.STATISTICS);
+        maxBytes = StatisticsPart.LAG_AGES.limitBytes(budget);
     }
 
-    /// Notes how far the queues of each shard are now.
-    void note(Map<String, SortedMap<QueueKey, QueueRange>> ranges) {
-        samples = with(samples, new Sample(nanos.getAsLong(), Map.copyOf(ranges)));
+    /// Notes how far the log of each shard is now.
+    Scrape begin(NodeView view, MessageLocator locator) {
+        for (var shard : view.shards())
+            timelines.computeIfAbsent(shard.name(), _ -> new LogTimeline()).note(nanos.getAsLong(), shard.indexedEnd());
+        return new Scrape(locator);
     }
 
-    /// Of the messages that wait now, reads those that were there before the first scrape.
-    void read(Collection<Place> waiting, StoredTimes times) {
-        var first = samples.getFirst();
-        var old = waiting.stream().filter(first::has).collect(Collectors.toSet());
-        var known = new HashMap<>(stored);
-        known.keySet().retainAll(old);
-        var unread = old.stream()
-                .filter(place -> !known.containsKey(place))
-                .limit(READ_PER_SCRAPE)
-                .toList();
-        if (!unread.isEmpty()) known.putAll(times.of(unread));
-        stored = Map.copyOf(known);
+    private long heapBytes() {
+        return (long) timelines.size() * LogTimeline.HEAP_BYTES + (long) known.size() * KNOWN_BYTES;
     }
 
-    int count() {
-        return samples.size();
-    }
+    /// The lookups of one scrape. Owned by its thread.
+    final class Scrape {
+        private final MessageLocator locator;
+        private final long begunNanos = nanos.getAsLong();
+        private final int firstTurn = passedCount;
+        private long leftNanos = LOOKUP_TIME.toNanos();
+        private int readsLeft = READ_PER_SCRAPE;
+        private int lagCount;
+        private int nextTurn;
 
-    private static List<Sample> with(List<Sample> before, Sample now) {
-        var after = new ArrayList<Sample>(before.size() + 1);
-        boolean isFull = before.size() >= MAX_SAMPLES;
-        // Of the older half every second one goes; the first stays.
-        for (int i = 0; i < before.size(); i++)
-            if (!isFull || i >= MAX_SAMPLES / 2 || i % 2 == 0) after.add(before.get(i));
-        after.add(now);
-        return List.copyOf(after);
-    }
-
-    /// How long the message has been there.
-    double seconds(Place place) {
-        var read = stored.get(place);
-        if (read != null) return Math.max(0, wallMillis.getAsLong() - read) / 1e3;
-        var known = samples;
-        int low = 0;
-        int high = known.size();
-        while (low < high) {
-            int middle = (low + high) / 2;
-            if (known.get(middle).has(place)) high = middle;
-            else low = middle + 1;
+        private Scrape(MessageLocator locator) {
+            this.locator = locator;
         }
-        // `low` is the first that had it: it came after the one before.
-        if (known.isEmpty()) return 0;
-        return (nanos.getAsLong() - known.get(Math.max(0, low - 1)).nanos()) / 1e9;
+
+        /// The age of the oldest message. Without a lookup in time it is that of the last one, or unknown.
+        OptionalDouble millis(TopicLag lag) {
+            if (lag.messages() == 0) return OptionalDouble.of(0);
+            var last = Optional.ofNullable(known.get(lag.series()));
+            boolean hasTurn = lagCount++ >= firstTurn && leftNanos > 0;
+            var found = last.filter(one -> one.stored.isFinal && one.fingerprint == lag.fingerprint())
+                    .or(() -> hasTurn ? lookUp(lag) : Optional.empty())
+                    .or(() -> last);
+            if (found.isEmpty()) return OptionalDouble.empty();
+            var stored = found.get().stored;
+            if (last.isPresent() || heapBytes() < maxBytes)
+                known.put(lag.series(), new Known(found.get().fingerprint, stored, nanos.getAsLong()));
+            return OptionalDouble.of(Math.max(0, nanos.getAsLong() - stored.nanos) / 1e6);
+        }
+
+        private Optional<Known> lookUp(TopicLag lag) {
+            long deadlineNanos = nanos.getAsLong() + leftNanos;
+            var oldest = Optional.of(new Stored(begunNanos, true));
+            for (var shard : lag.oldest().entrySet())
+                oldest = oldest.flatMap(others ->
+                        oldest(shard.getKey(), shard.getValue(), deadlineNanos).map(others::earlier));
+            leftNanos = deadlineNanos - nanos.getAsLong();
+            // One that was cut short comes first next time, unless it had all the time.
+            if (leftNanos <= 0) nextTurn = Math.max(firstTurn + 1, oldest.isPresent() ? lagCount : lagCount - 1);
+            return oldest.map(stored -> new Known(lag.fingerprint(), stored, begunNanos));
+        }
+
+        private Optional<Stored> oldest(String shard, List<QueuePlace> places, long deadlineNanos) {
+            var positions = new ArrayList<Long>();
+            while (positions.size() < places.size()) {
+                if (nanos.getAsLong() - deadlineNanos >= 0) return Optional.empty();
+                if (!positions.addAll(locator.positions(shard, places.subList(positions.size(), places.size()))))
+                    return Optional.empty();
+            }
+            long lowest = Collections.min(positions);
+            return Optional.of(date(shard, places.get(positions.indexOf(lowest)), lowest));
+        }
+
+        private Stored date(String shard, QueuePlace place, long position) {
+            var timeline = Objects.requireNonNull(timelines.get(shard));
+            var sampled = new Stored(
+                    timeline.nanosBefore(position),
+                    position == QueuePlace.DELETED || !timeline.isBeforeFirst(position));
+            if (sampled.isFinal || readsLeft-- <= 0) return sampled;
+            return locator.storedMillis(shard, place)
+                    .map(millis -> TimeUnit.MILLISECONDS.toNanos(Math.max(0, wallMillis.getAsLong() - millis)))
+                    .map(ageNanos -> new Stored(nanos.getAsLong() - ageNanos, true))
+                    .orElse(sampled);
+        }
+
+        /// All lags were asked for: forgets those that are gone.
+        void end() {
+            known.values().removeIf(one -> one.seenNanos - begunNanos < 0);
+            passedCount = nextTurn < lagCount ? nextTurn : 0;
+            memory.set(heapBytes());
+        }
     }
 }

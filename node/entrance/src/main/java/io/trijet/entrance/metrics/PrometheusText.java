@@ -9,9 +9,9 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.trijet.broker.view.NodeView;
-import java.io.ByteArrayOutputStream;
+import io.trijet.environment.MemoryBudget;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.OutputStream;
 import java.util.Optional;
 
 /// Writes all metrics in Prometheus' format. Thread-safe.
@@ -19,31 +19,29 @@ public final class PrometheusText {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
     private final PrometheusRegistry registry;
-    private final LagAges lagAges = new LagAges(System::nanoTime, System::currentTimeMillis);
+    private final LagAges lagAges;
     private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
 
-    public PrometheusText(PrometheusRegistry registry) {
+    public PrometheusText(PrometheusRegistry registry, MemoryBudget budget) {
+        lagAges = new LagAges(budget, System::nanoTime, System::currentTimeMillis);
         this.registry = registry;
         JvmMetrics.builder().register(registry);
     }
 
     /// Writes the counters and, if there is one, the metrics of the node's view. `isReady` as `/health/ready` says.
-    public byte[] write(Optional<NodeView> view, boolean isReady, StoredTimes times) {
+    public void write(Optional<NodeView> view, boolean isReady, MessageLocator locator, OutputStream out)
+            throws IOException {
+        var ages = view.map(seen -> lagAges.begin(seen, locator));
         var all = MetricSnapshots.builder();
         var counted = registry.scrape(name -> view.isEmpty() || !ViewMetrics.REPLACED.contains(name));
         counted.forEach(all::metricSnapshot);
         all.metricSnapshot(ready(isReady));
         view.ifPresent(seen -> {
             RocketMqCounters.of(counted, seen).forEach(all::metricSnapshot);
-            ViewMetrics.of(seen, lagAges, times).forEach(all::metricSnapshot);
+            ViewMetrics.of(seen).forEach(all::metricSnapshot);
         });
-        var text = new ByteArrayOutputStream();
-        try {
-            writer.write(text, all.build(), EscapingScheme.ALLOW_UTF8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory cannot fail", e);
-        }
-        return text.toByteArray();
+        writer.write(out, all.build(), EscapingScheme.ALLOW_UTF8);
+        if (view.isPresent()) new LagMetrics(view.get(), out).write(ages.orElseThrow());
     }
 
     private static GaugeSnapshot ready(boolean isReady) {

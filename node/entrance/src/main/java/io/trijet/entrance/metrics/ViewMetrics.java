@@ -9,7 +9,6 @@ import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ClientView;
 import io.trijet.broker.view.NodeView.ShardView;
 import io.trijet.broker.view.Rejection;
-import io.trijet.entrance.metrics.StoredTimes.Place;
 import io.trijet.environment.Metric;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,17 +43,13 @@ public final class ViewMetrics {
 
     private final Map<String, GaugeSnapshot.Builder> gauges = new LinkedHashMap<>();
     private final NodeView view;
-    private final LagAges ages;
 
-    private ViewMetrics(NodeView view, LagAges ages) {
+    private ViewMetrics(NodeView view) {
         this.view = view;
-        this.ages = ages;
     }
 
-    static List<MetricSnapshot> of(NodeView view, LagAges ages, StoredTimes times) {
-        ages.note(view.shards().stream().collect(Collectors.toMap(ShardView::name, ShardView::ranges)));
-        ages.read(waiting(view), times);
-        var metrics = new ViewMetrics(view, ages);
+    static List<MetricSnapshot> of(NodeView view) {
+        var metrics = new ViewMetrics(view);
         metrics.node();
         for (var shard : view.shards()) {
             metrics.log(shard);
@@ -68,16 +62,6 @@ public final class ViewMetrics {
         var snapshots = new ArrayList<MetricSnapshot>();
         metrics.gauges.values().forEach(gauge -> snapshots.add(gauge.build()));
         return snapshots;
-    }
-
-    /// The next message of each consumer group that has something to read.
-    private static List<Place> waiting(NodeView view) {
-        var places = new ArrayList<Place>();
-        for (var shard : view.shards())
-            shard.forEachLag(lag -> {
-                if (lag.messages() > 0) places.add(new Place(shard.name(), lag.queue(), lag.oldestOffset()));
-            });
-        return places;
     }
 
     private void node() {
@@ -193,7 +177,6 @@ public final class ViewMetrics {
         double toFlush = 0;
         double toDispatch = 0;
         double size = 0;
-        var lags = new TreeMap<QueueReaders, Backlog>();
         for (var shard : view.shards()) {
             var replication = shard.replication();
             boolean takesSends =
@@ -202,7 +185,6 @@ public final class ViewMetrics {
             toFlush += replication.end() - replication.persistedEnd();
             toDispatch += Math.max(0, replication.safeEnd() - shard.indexedEnd());
             size += replication.end() - replication.start();
-            addLags(shard, lags);
         }
         var labels = RocketMqCounters.labels(view);
         gauge("rocketmq_broker_permission", "6 read-write, 4 read-only.", leads ? READ_WRITE : READ_ONLY, labels);
@@ -219,51 +201,10 @@ public final class ViewMetrics {
         gauge("rocketmq_storage_flush_behind_bytes", "Written but not yet fsynced.", toFlush, labels);
         gauge("rocketmq_storage_dispatch_behind_bytes", "Committed but not yet served.", toDispatch, labels);
         gauge("rocketmq_storage_size_bytes", "Log size.", size, labels);
-        lags.forEach((readers, backlog) ->
-                backlog(backlog, labels.add("consumer_group", readers.group).add("topic", readers.topic)));
     }
 
     private long count(Predicate<ClientView> wanted) {
         return view.clients().stream().filter(wanted).count();
-    }
-
-    private void backlog(Backlog backlog, Labels labels) {
-        gauge("rocketmq_consumer_lag_messages", "Messages not yet consumed.", backlog.messages, labels);
-        if (backlog.inFlight > 0)
-            gauge(
-                    "rocketmq_consumer_inflight_messages",
-                    "Unacknowledged popped messages; absent if none.",
-                    backlog.inFlight,
-                    labels);
-        gauge(
-                "rocketmq_consumer_lag_latency",
-                "Age of the oldest unconsumed message in milliseconds, accurate to one scrape interval.",
-                backlog.ageSeconds * 1e3,
-                labels);
-    }
-
-    /// Messages of a topic that a consumer group has yet to read, and how long the oldest has waited.
-    private record Backlog(long messages, long inFlight, double ageSeconds) {
-        Backlog with(Backlog other) {
-            return new Backlog(
-                    messages + other.messages, inFlight + other.inFlight, Math.max(ageSeconds, other.ageSeconds));
-        }
-    }
-
-    private record QueueReaders(String group, String topic) implements Comparable<QueueReaders> {
-        @Override
-        public int compareTo(QueueReaders other) {
-            int byGroup = group.compareTo(other.group);
-            return byGroup != 0 ? byGroup : topic.compareTo(other.topic);
-        }
-    }
-
-    private void addLags(ShardView shard, Map<QueueReaders, Backlog> lags) {
-        shard.forEachLag(lag -> {
-            var oldest = new Place(shard.name(), lag.queue(), lag.oldestOffset());
-            var backlog = new Backlog(lag.messages(), lag.inFlight(), lag.messages() == 0 ? 0 : ages.seconds(oldest));
-            lags.merge(new QueueReaders(lag.group(), lag.queue().topic()), backlog, Backlog::with);
-        });
     }
 
     private void gauge(String name, String help, long value, Labels labels) {

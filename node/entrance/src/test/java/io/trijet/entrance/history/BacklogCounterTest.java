@@ -73,11 +73,23 @@ class BacklogCounterTest {
         var after = new HashMap<>(before);
         after.put("slow", 11L);
 
-        assertThat(counter.count(shard(before), 0).longest()).isEmpty();
-        assertThat(counter.count(shard(before), STUCK - 1_000_000).longest()).isEmpty();
-        var backlog = counter.count(shard(after), STUCK);
+        assertThat(counter.count(shard(before), 0, 10).longest()).isEmpty();
+        assertThat(counter.count(shard(before), STUCK - 1_000_000, 10).longest())
+                .isEmpty();
+        var backlog = counter.count(shard(after), STUCK, 10);
 
         assertThat(backlog.longest()).containsOnlyKeys("stuck");
         assertThat(backlog.lag()).isEqualTo(90 + 89 + 90);
+    }
+
+    @Test
+    void a_stuck_group_is_found_among_more_moving_ones_than_fit_in_memory() {
+        var offsets = new HashMap<>(Map.of("stuck", 0L));
+        for (long round = 0; round < 6; round++) {
+            for (int group = 0; group < 20; group++) offsets.put("moving-" + group, round);
+            var backlog = counter.count(shard(offsets), round * STUCK, 5);
+            assertThat(backlog.standing()).hasSizeLessThanOrEqualTo(5);
+            if (round == 5) assertThat(backlog.longest()).containsOnlyKeys("stuck");
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.entrance.metrics.Meters;
 import io.trijet.entrance.metrics.PrometheusText;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.runtime.BlockedLoopDetector;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.FreePort;
@@ -57,7 +58,13 @@ final class FailedRoutesTest {
         tls = NodeTls.open(config.tls(), meter);
         var queries = new NodeQueries(this::node, Optional::empty, Optional::empty, detector, List::of);
         api = new ControlApi(
-                data, queries, tls, () -> facts, new PrometheusText(registry), meter, loops.failedRequests());
+                data,
+                queries,
+                tls,
+                () -> facts,
+                new PrometheusText(registry, MemoryBudget.standard()),
+                meter,
+                loops.failedRequests());
     }
 
     @AfterEach

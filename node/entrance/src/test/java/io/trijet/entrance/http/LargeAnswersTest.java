@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LargeAnswersTest {
     private static final String MESSAGES = "/v1/console/messages";
@@ -35,6 +37,15 @@ final class LargeAnswersTest {
                 4,
                 "/v1/backup/records",
                 () -> during(4, "/metrics", () -> during(9, "/health/live", served::incrementAndGet)));
+        assertThat(served).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/v1/console/body,2", "/v1/backup/records,4", "/v1/queues,2", "/v1/console/topic,4", "/metrics,4"})
+    void each_kind_has_its_documented_limit(String path, int limit) {
+        during(limit, path, served::incrementAndGet);
+        assertThatThrownBy(() -> during(limit + 1, path, served::incrementAndGet))
+                .isInstanceOf(Problem.class);
         assertThat(served).hasValue(1);
     }
 }

@@ -3,65 +3,127 @@ package io.trijet.entrance.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.entrance.metrics.StoredTimes.Place;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.trijet.broker.log.QueuePlace;
+import io.trijet.broker.view.NodeView;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.replication.Leadership;
+import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.shard.state.StateChange.OffsetsCommitted;
+import io.trijet.shard.statistics.StatisticsPart;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class LagAgesTest {
+/// The log has one queue, and a message's position is its offset.
+class LagAgesTest implements MessageLocator {
     private static final QueueKey QUEUE = new QueueKey("orders", 0);
     private static final long WALL = 1_800_000_000_000L;
-    private long seconds;
-    private final LagAges ages = new LagAges(() -> Duration.ofSeconds(seconds).toNanos(), () -> WALL + seconds * 1000);
 
-    /// The queue has messages below `maxOffset`.
-    private void scrape(long atSeconds, long maxOffset) {
-        seconds = atSeconds;
-        ages.note(Map.of("broker-a", new TreeMap<>(Map.of(QUEUE, new QueueRange(0, maxOffset)))));
+    private long seconds;
+    private long lookupSeconds;
+    private final List<Long> reads = new ArrayList<>();
+    private final MemoryBudget budget = MemoryBudget.standard();
+    private final LagAges ages =
+            new LagAges(budget, () -> Duration.ofSeconds(seconds).toNanos(), () -> WALL + seconds * 1000);
+
+    @Override
+    public List<Long> positions(String shard, List<QueuePlace> places) {
+        seconds += lookupSeconds;
+        return List.of(places.getFirst().queueOffset());
     }
 
-    private static Place at(long offset) {
-        return new Place("broker-a", QUEUE, offset);
+    @Override
+    public Optional<Long> storedMillis(String shard, QueuePlace place) {
+        reads.add(place.queueOffset());
+        return Optional.of(WALL - 600_000);
+    }
+
+    /// The queue has messages below `end`, and a consumer group at each of the offsets.
+    private static NodeView view(long end, long... offsets) {
+        var committed = IntStream.range(0, offsets.length)
+                .mapToObj(i -> new GroupOffset("group-" + i, QUEUE, offsets[i]))
+                .toList();
+        var state = new BrokerState().after(new OffsetsCommitted(committed));
+        var log = ViewMetricsTest.view(new Leadership.Leading(1), state)
+                .shards()
+                .getFirst()
+                .replication();
+        var ranges = new TreeMap<>(Map.of(QUEUE, new QueueRange(0, end)));
+        return ViewMetricsTest.view(
+                List.of(new NodeView.ShardView("broker-a", log, end, state, ranges, List.of(), 0, List.of(), Map::of)));
+    }
+
+    /// The age of each group's lag in seconds; -1 if it is unknown.
+    private List<Integer> scrape(long atSeconds, long end, long... offsets) {
+        seconds = atSeconds;
+        var view = view(end, offsets);
+        var scrape = ages.begin(view, this);
+        var found = new ArrayList<Integer>();
+        TopicLag.forEach(view, lag -> found.add((int) (scrape.millis(lag).orElse(-1000) / 1000)));
+        scrape.end();
+        return found;
     }
 
     @Test
     void what_waited_before_this_process_began_is_as_old_as_it_was_stored() {
-        var reads = new ArrayList<Place>();
-        StoredTimes times = places -> {
-            reads.addAll(places);
-            return Map.of(at(2), WALL - 600_000);
-        };
-        scrape(0, 5);
-        ages.read(List.of(at(2)), times);
-        assertThat(ages.seconds(at(2))).isEqualTo(600);
-        scrape(15, 9);
-        ages.read(List.of(at(2), at(7)), times);
-        assertThat(ages.seconds(at(2))).isEqualTo(615);
-        assertThat(ages.seconds(at(7))).isEqualTo(15);
-        assertThat(reads).as("each is read once, and only old ones").containsExactly(at(2));
+        assertThat(scrape(0, 5, 2)).containsExactly(600);
+        assertThat(scrape(15, 9, 2, 7)).containsExactly(615, 15);
+        assertThat(reads).as("each is read once, and only old ones").containsExactly(2L);
     }
 
     @Test
     void a_message_is_as_old_as_the_last_scrape_that_did_not_see_it() {
-        scrape(0, 5);
+        scrape(0, 0);
         scrape(15, 5);
         scrape(30, 9);
-        scrape(45, 9);
-        assertThat(ages.seconds(at(7))).isEqualTo(30);
-        assertThat(ages.seconds(at(2))).isEqualTo(45);
+        assertThat(scrape(45, 9, 7, 2, 9)).containsExactly(30, 45, 0);
+        assertThat(scrape(60, 9, 9, 5, 9)).containsExactly(0, 45, 0);
     }
 
     @Test
-    void the_oldest_scrapes_are_thinned_out_and_the_first_stays() {
-        for (int i = 0; i < 10 * LagAges.MAX_SAMPLES; i++) scrape(i, 1 + i / 100);
-        assertThat(ages.count()).isLessThanOrEqualTo(LagAges.MAX_SAMPLES + 1);
-        assertThat(ages.seconds(at(0))).isEqualTo((double) seconds);
-        long last = 1 + seconds / 100 - 1;
-        assertThat(ages.seconds(at(last))).isBetween(0.0, 102.0);
+    void after_thirty_days_every_age_is_accurate_to_an_interval_or_two_percent() {
+        var timeline = new LogTimeline();
+        long now = Duration.ofDays(30).toSeconds();
+        for (long second = 0; second <= now; second += 60) timeline.note(second, second);
+        for (long age = 1; age < now; age += 1 + age / 100)
+            assertThat(now - timeline.nanosBefore(now - age)).isBetween(age, age + Math.max(60, age / 50));
+    }
+
+    @Test
+    void slow_lookups_take_turns_and_an_unknown_age_is_not_zero() {
+        scrape(0, 0);
+        lookupSeconds = LagAges.LOOKUP_TIME.toSeconds();
+        assertThat(scrape(10, 9, 1, 1)).containsExactly(12, -1);
+        assertThat(scrape(20, 9, 2, 2)).containsExactly(20, 22);
+    }
+
+    @Test
+    void remembered_ages_stay_within_their_part_of_the_budget_and_go_with_the_lag() {
+        scrape(0, 0);
+        assertThat(scrape(15, 1, new long[20_000])).hasSize(20_000).allMatch(age -> age == 15);
+        assertThat(budget.usedBytes(MemoryShare.STATISTICS))
+                .isLessThan(StatisticsPart.LAG_AGES.limitBytes(budget) + 1_000);
+        scrape(30, 1);
+        assertThat(budget.usedBytes(MemoryShare.STATISTICS)).isEqualTo(LogTimeline.HEAP_BYTES);
+    }
+
+    @Test
+    void the_gauges_are_written_as_the_library_writes_others() {
+        assertThat(ScrapedText.of(new PrometheusRegistry(), Optional.of(view(9, 2, 9)))
+                        .lines())
+                .containsOnlyOnce(
+                        "# TYPE rocketmq_consumer_lag_messages gauge",
+                        "rocketmq_consumer_lag_messages{cluster=\"trijet\",consumer_group=\"group-0\","
+                                + "node_id=\"n0\",node_type=\"broker\",topic=\"orders\"} 7.0");
     }
 }

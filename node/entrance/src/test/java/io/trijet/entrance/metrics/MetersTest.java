@@ -8,7 +8,6 @@ import io.trijet.environment.Metric;
 import io.trijet.environment.Metric.Kind;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.storage.StorageMetric;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,8 +22,7 @@ class MetersTest {
     private final Meters meters = new Meters(registry);
 
     private String scraped() {
-        return new String(
-                new PrometheusText(registry).write(Optional.empty(), true, _ -> Map.of()), StandardCharsets.UTF_8);
+        return ScrapedText.of(registry, Optional.empty());
     }
 
     @Test

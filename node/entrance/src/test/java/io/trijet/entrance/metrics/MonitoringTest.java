@@ -19,11 +19,9 @@ import io.trijet.shard.state.StateChange.OffsetsCommitted;
 import io.trijet.shard.state.StateChange.Popped;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,8 +51,7 @@ class MonitoringTest {
                 new QuotaViolations.Total(new SettingScope(SettingScope.Kind.USER, "ann"), QuotaKind.MESSAGES_IN, 2, 1);
         QuotaMetrics.register(registry, () -> List.of(violation));
         MemoryMetrics.register(registry, MemoryBudget.standard());
-        var text = new String(
-                new PrometheusText(registry).write(Optional.of(view), true, _ -> Map.of()), StandardCharsets.UTF_8);
+        var text = ScrapedText.of(registry, Optional.of(view));
         var found = new TreeMap<String, String>();
         text.lines().filter(line -> line.startsWith("# HELP ")).forEach(line -> {
             var parts = line.split(" ", 4);

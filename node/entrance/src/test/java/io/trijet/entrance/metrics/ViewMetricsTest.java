@@ -69,7 +69,7 @@ class ViewMetricsTest {
         return new ShardView(name, replication, 0, state, new TreeMap<>(), List.of(), 0, rejections, Map::of);
     }
 
-    private static NodeView view(List<ShardView> shards) {
+    static NodeView view(List<ShardView> shards) {
         return new NodeView("trijet", "id", SELF, true, Optional.empty(), false, 0, 0, shards, List::of, Map.of());
     }
 
@@ -78,7 +78,7 @@ class ViewMetricsTest {
     }
 
     private static List<String> peers(NodeView view, String metric) {
-        return ViewMetrics.of(view, new LagAges(System::nanoTime, System::currentTimeMillis), _ -> Map.of()).stream()
+        return ViewMetrics.of(view).stream()
                 .filter(snapshot -> snapshot.getMetadata().getName().equals(metric))
                 .flatMap(snapshot -> ((GaugeSnapshot) snapshot).getDataPoints().stream())
                 .map(point -> String.valueOf(point.getLabels().get("peer")))
@@ -103,7 +103,7 @@ class ViewMetricsTest {
     }
 
     private static double value(NodeView view, String metric, String... labels) {
-        return ViewMetrics.of(view, new LagAges(System::nanoTime, System::currentTimeMillis), _ -> Map.of()).stream()
+        return ViewMetrics.of(view).stream()
                 .filter(snapshot -> snapshot.getMetadata().getName().equals(metric))
                 .flatMap(snapshot -> ((GaugeSnapshot) snapshot).getDataPoints().stream())
                 .filter(point -> labels.length == 0 || point.getLabels().equals(Labels.of(labels)))

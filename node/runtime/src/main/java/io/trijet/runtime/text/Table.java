@@ -5,6 +5,9 @@ import io.trijet.protocol.text.TextTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Formats rows of named values as a text table. Pure.
 public final class Table {
@@ -12,11 +15,25 @@ public final class Table {
 
     /// All rows must have the keys of the first.
     public static String of(List<? extends Map<String, Object>> rows) {
-        if (rows.isEmpty()) return "(none)\n";
-        var names = List.copyOf(rows.getFirst().keySet());
-        var table = new TextTable(
-                names.stream().map(name -> name.toUpperCase(Locale.ROOT)).toArray(String[]::new));
-        for (var row : rows) table.row(names.stream().map(row::get).toArray());
-        return table.toString();
+        var text = new StringBuilder();
+        write(rows::stream, text::append);
+        return text.toString();
+    }
+
+    /// The same line by line, without holding the rows: one pass finds the widths, and another writes.
+    public static void write(Supplier<Stream<? extends Map<String, Object>>> rows, Consumer<String> lines) {
+        var first = rows.get().findFirst();
+        if (first.isEmpty()) {
+            lines.accept("(none)\n");
+            return;
+        }
+        var names = List.copyOf(first.get().keySet());
+        var header = names.stream().map(name -> name.toUpperCase(Locale.ROOT)).toArray(String[]::new);
+        var table = new TextTable(header);
+        rows.get().forEach(row -> table.fit(names.stream().map(row::get).toArray()));
+        lines.accept(table.line(List.of(header)));
+        rows.get()
+                .forEach(row -> lines.accept(
+                        table.line(table.fit(names.stream().map(row::get).toArray()))));
     }
 }

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.log;
+
+import io.trijet.environment.Clock;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The first message of a queue from an offset on.
+public record QueuePlace(QueueKey queue, long queueOffset) {
+    /// The position of a message that is deleted, with all later ones.
+    public static final long DELETED = -1;
+
+    private static final long STEP_NANOS = 500_000;
+
+    /// The positions of the records at the first of these places, as many as the index finds in one short step of the
+    /// shard's lane, and at least one. Reads no message.
+    public static List<Long> positions(List<QueuePlace> places, ConsumeQueues queues, Clock clock) {
+        long begunNanos = clock.nanos();
+        var found = new ArrayList<Long>();
+        for (var place : places) {
+            found.add(place.position(queues));
+            if (clock.nanos() - begunNanos > STEP_NANOS) break;
+        }
+        return found;
+    }
+
+    private long position(ConsumeQueues queues) {
+        if (queueOffset >= queues.maxOffset(queue)) return queues.position();
+        try {
+            return queues.get(queue, Math.max(queueOffset, queues.minOffset(queue)))
+                    .map(QueueEntry::record)
+                    .orElse(DELETED);
+        } catch (IOException e) {
+            throw new UncheckedIOException("queue " + queue, e);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.statistics;
+
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+
+/// The parts of the share `STATISTICS` that have a bound of their own. Traffic statistics, whose loss changes no
+/// decision and no alert, get what these leave, see `TrafficMemory`.
+public enum StatisticsPart {
+    QUOTAS(50),
+    /// The queues on which a consumer group makes no progress.
+    STANDSTILLS(10),
+    LAG_AGES(10);
+
+    private final int percent;
+
+    StatisticsPart(int percent) {
+        this.percent = percent;
+    }
+
+    public long limitBytes(MemoryBudget budget) {
+        return budget.limitBytes(MemoryShare.STATISTICS) / 100 * percent;
+    }
+}

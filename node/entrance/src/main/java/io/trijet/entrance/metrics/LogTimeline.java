@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.metrics;
+
+/// Where one shard's log ended at earlier scrapes, which dates a record by its position. Thread-safe.
+///
+/// When it is full, it drops the sample that leaves the shortest gap relative to its age. The gaps thus grow in
+/// proportion to the age, at any uptime.
+final class LogTimeline {
+    private static final int MAX_SAMPLES = 1024;
+    static final int HEAP_BYTES = 2 * Long.BYTES * MAX_SAMPLES;
+
+    private final long[] nanos = new long[MAX_SAMPLES];
+    private final long[] ends = new long[MAX_SAMPLES];
+    private int count;
+
+    synchronized void note(long nowNanos, long end) {
+        if (count == MAX_SAMPLES) thin(nowNanos);
+        // The log was truncated, or a concurrent scrape was faster.
+        for (int i = count - 1; i >= 0 && ends[i] > end; i--) ends[i] = end;
+        nanos[count] = nowNanos;
+        ends[count++] = end;
+    }
+
+    private void thin(long nowNanos) {
+        int dropped = 1;
+        for (int i = 2; i < count - 1; i++)
+            if (errorWithout(i, nowNanos) < errorWithout(dropped, nowNanos)) dropped = i;
+        count--;
+        System.arraycopy(nanos, dropped + 1, nanos, dropped, count - dropped);
+        System.arraycopy(ends, dropped + 1, ends, dropped, count - dropped);
+    }
+
+    private double errorWithout(int sample, long nowNanos) {
+        return (double) (nanos[sample + 1] - nanos[sample - 1]) / Math.max(1, nowNanos - nanos[sample + 1]);
+    }
+
+    synchronized boolean isBeforeFirst(long position) {
+        return position < ends[0];
+    }
+
+    /// The time of the last sample that did not have the record yet, or of the first sample.
+    synchronized long nanosBefore(long position) {
+        int sample = count - 1;
+        while (sample > 0 && ends[sample] > position) sample--;
+        return nanos[sample];
+    }
+}
