@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,21 @@ class ConfigurationTest {
         assertThat(config.listening().nameServer().orElseThrow()).hasToString("127.0.0.1:9876");
         assertThat(config.listening().http()).hasToString("127.0.0.1:8071");
         assertThat(config.node().settings().replication().flush()).isEqualTo(FlushMode.SYNC);
+    }
+
+    @Test
+    @Tag("limit:voters")
+    void a_new_cluster_has_at_most_nine_nodes() throws Exception {
+        var ten = IntStream.range(0, 10)
+                .mapToObj(i -> "n" + i + "@127.0.0.1:" + (20_912 + 1000 * i))
+                .toList();
+
+        assertThat(server("mode", "raft", "node", "n0", "members", String.join(",", ten.subList(0, 9)))
+                        .node()
+                        .members())
+                .hasSize(9);
+        assertThatThrownBy(() -> server("mode", "raft", "node", "n0", "members", String.join(",", ten)))
+                .hasMessageContaining("formed with at most 9");
     }
 
     @Test
