@@ -15,6 +15,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
@@ -23,6 +25,7 @@ import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.runtime.buffer.BufferPool;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.session.call.Abort;
 import io.trijet.session.call.CallListener;
@@ -32,8 +35,11 @@ import io.trijet.session.call.RequestParser;
 import io.trijet.session.call.Responder;
 import io.trijet.session.call.Statuses;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
@@ -252,6 +258,58 @@ final class GrpcPortTest {
 
         unread.forEach(call -> call.request(1));
         await().atMost(PATIENCE).until(() -> arrived.size() == 1);
+    }
+
+    @Test
+    void at_the_memory_budget_a_connection_with_many_sends_is_busy_and_other_calls_go_on() throws Exception {
+        var others = rig.memory.open(MemoryShare.REQUESTS);
+        others.set(rig.memory.limitBytes(MemoryShare.REQUESTS) - 40_000);
+        var flooding = rig.connect();
+        var sends = send(flooding, 100, 10);
+        await().atMost(PATIENCE)
+                .until(() ->
+                        arrived.size() + sends.stream().filter(Future::isDone).count() == 100);
+        int admitted = arrived.size();
+
+        assertThat(admitted).isBetween(10, 32);
+        assertThat(heartbeat(flooding)).isEqualTo(Code.OK);
+        var polite = send(rig.connect(), 1, 10).getFirst();
+        answer(admitted + 1);
+        assertThat(polite.get()).isEqualTo(Code.OK);
+        assertThat(sends)
+                .filteredOn(send -> send.join() == Code.TOO_MANY_REQUESTS)
+                .hasSize(100 - admitted);
+        others.set(0);
+    }
+
+    @Test
+    void a_request_counts_with_the_objects_that_it_is_parsed_into() throws Exception {
+        var request = SendMessageRequest.newBuilder()
+                .addAllMessages(Collections.nCopies(10_000, Message.getDefaultInstance()));
+        var _ = GrpcStub.first(rig.connect(), request.build());
+        arrived.take();
+        assertThat(rig.memory.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(10_000 * 40);
+    }
+
+    @Test
+    void unsent_acknowledgements_of_pings_count_as_network_memory() throws Exception {
+        try (var socket = rig.connectRaw()) {
+            var out = socket.getOutputStream();
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            out.write(ByteBuffer.allocate(9).putInt(Http2FrameTypes.SETTINGS).array());
+            await().atMost(PATIENCE).until(() -> !rig.accepted().isEmpty());
+            rig.accepted().getFirst().pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+                @Override
+                public void flush(ChannelHandlerContext ctx) {}
+            });
+            assertThat(rig.accepted()).as("its loop has added the handler").hasSize(1);
+            for (int i = 0; i < 100; i++)
+                out.write(ByteBuffer.allocate(17)
+                        .putInt(8 << 8 | Http2FrameTypes.PING)
+                        .array());
+            await().atMost(PATIENCE)
+                    .until(() -> rig.memory.usedBytes(MemoryShare.NETWORK) >= 100 * BufferPool.MIN_WRITE_BYTES);
+        }
     }
 
     @Test

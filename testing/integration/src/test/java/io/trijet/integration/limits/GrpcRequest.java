@@ -3,6 +3,7 @@ package io.trijet.integration.limits;
 
 import apache.rocketmq.v2.FilterType;
 import apache.rocketmq.v2.MessageType;
+import apache.rocketmq.v2.QueryRouteRequest;
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.SendMessageRequest;
 import java.nio.ByteBuffer;
@@ -12,6 +13,8 @@ import org.apache.rocketmq.shaded.com.google.protobuf.Message;
 /// An encoded request for a `RawGrpcClient`, with gRPC's length prefix. Any number of calls can use it.
 record GrpcRequest(String method, ByteBuffer bytes) {
     static final int PREFIX_BYTES = 5;
+    /// The service rejects it, after it has seen the earlier calls of its connection.
+    static final GrpcRequest EMPTY = of("QueryRoute", QueryRouteRequest.newBuilder());
 
     static GrpcRequest of(String method, Message.Builder request) {
         var encoded = request.build().toByteArray();
