@@ -18,20 +18,26 @@ public final class FrameWriter {
     public MemorySegment response(ReplyFormat format, Response response) {
         head(format, response, response.body().byteSize());
         sink.put(response.body());
-        return sink.toSegment();
+        return finish();
     }
 
     /// Like `response` without the body; `bodyBytes` of it must follow.
     public MemorySegment responseHead(ReplyFormat format, Response response, long bodyBytes) {
         head(format, response, bodyBytes);
-        return sink.toSegment();
+        return finish();
     }
 
     /// See `FrameCodec.encode`.
     public MemorySegment frame(Frame frame) {
         write(frame, frame.body().byteSize());
         sink.put(frame.body());
-        return sink.toSegment();
+        return finish();
+    }
+
+    private MemorySegment finish() {
+        var frame = sink.toSegment();
+        if (sink.bytes().length > KEPT_BYTES) sink = new ByteSink(INITIAL_BYTES);
+        return frame;
     }
 
     private void head(ReplyFormat format, Response response, long bodyBytes) {
@@ -49,7 +55,6 @@ public final class FrameWriter {
     }
 
     private void write(Frame frame, long bodyBytes) {
-        if (sink.bytes().length > KEPT_BYTES) sink = new ByteSink(INITIAL_BYTES);
         sink.clear();
         sink.putInt(0);
         sink.putInt(0);

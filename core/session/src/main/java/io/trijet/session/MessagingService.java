@@ -4,6 +4,7 @@ package io.trijet.session;
 import com.google.protobuf.Message;
 import io.trijet.broker.group.NewGroupRule;
 import io.trijet.broker.node.NodeParts;
+import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.reflection.ServerReflectionRequest;
 import io.trijet.grpc.wire.AckMessageRequest;
@@ -88,6 +89,7 @@ public final class MessagingService implements CallService {
         var limits = config.settings().protocol();
         Supplier<DelayLimits> delays = () -> config.settings().delays();
         Supplier<Catalog> catalog = node.cluster().catalog()::shown;
+        var memory = node.environment().memory();
         var types = new TopicTypes(catalog);
         lane = new SessionLane(
                 node.environment().lanes().apply(LANE), node.environment().clock());
@@ -96,7 +98,7 @@ public final class MessagingService implements CallService {
         access = node.cluster().access();
         routes = new Routes(lane, broker, types, limits, node.routes().grpc());
         renewals = new Renewals(
-                lane, broker, node.clients().memberships(), node.environment().meter());
+                lane, broker, node.clients().memberships(), node.environment().meter(), memory);
         var level = node.cluster().level();
         sessions = new Sessions(
                 lane,
@@ -104,11 +106,12 @@ public final class MessagingService implements CallService {
                 new SettingsRules(limits.bodyBytes(), delays),
                 catalog,
                 () -> level.current() >= FeatureLevel.SESSIONS && NewGroupRule.mayCreate(config, catalog.get(), 1),
-                renewals::expired);
+                renewals::expired,
+                memory.open(MemoryShare.CLIENTS));
         producing = new Producing(lane, broker, routes, types, new MessageRules(limits, delays), level);
         sends = new SendQueues(lane, node.environment());
         recalling = new Recalling(broker);
-        receiving = new Receiving(lane, broker, sessions, renewals, catalog);
+        receiving = new Receiving(lane, broker, sessions, renewals, catalog, memory);
         consuming = new Consuming(broker, renewals);
         unordered = new UnorderedGroups(catalog, node.clients().memberships());
         health = new HealthChecks(isReady);

@@ -3,6 +3,8 @@ package io.trijet.broker.admin;
 
 import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.HeapBytes;
@@ -39,6 +41,10 @@ public final class MessageSearch implements Feature {
     /// Answers stay far below what a client accepts in one frame.
     private static final int MAX_ANSWER_BYTES = 8 << 20;
     private static final int MAX_HITS = 64;
+    /// A response up to this size is sent whatever the memory budget says.
+    private static final int SMALL_ANSWER_BYTES = 1 << 20;
+    /// The messages, the body and the frame exist at the same time.
+    private static final int COPIES = 3;
     /// Searches by key that look at what is kept besides the log, at a time.
     private static final int MAX_LONG_SEARCHES = 32;
     private static final String BY_TAG = "T";
@@ -53,6 +59,7 @@ public final class MessageSearch implements Feature {
     private final BrokerTopics topics;
     private final Lane lane;
     private final ArchiveWait wait;
+    private final MemoryBudget memory;
     private boolean isScanning;
     private int longSearches;
 
@@ -61,6 +68,7 @@ public final class MessageSearch implements Feature {
         this.topics = topics;
         lane = context.lane();
         wait = new ArchiveWait(context);
+        memory = context.memory();
     }
 
     @Override
@@ -183,6 +191,8 @@ public final class MessageSearch implements Feature {
             exchange.reject(
                     ResponseCode.QUERY_NOT_FOUND,
                     "no message of topic " + request.topic() + " with key or tag " + request.key());
+        } else if (bytes > SMALL_ANSWER_BYTES && !memory.hasRoom(MemoryShare.REQUESTS, COPIES * bytes)) {
+            exchange.reject(ResponseCode.SYSTEM_BUSY, memory.reject(MemoryShare.REQUESTS));
         } else {
             exchange.answer(found(found));
         }

@@ -18,7 +18,7 @@ record PendingPop(
         long deadlineNanos,
         long earliestEndNanos,
         boolean onlyReports) {
-    private static final int FIXED_BYTES = 512;
+    private static final int FIXED_BYTES = 448;
 
     /// Pops of one group and topic compete for the same messages.
     record Key(String group, String topic) {}
@@ -34,9 +34,11 @@ record PendingPop(
 
     /// Approximate memory use.
     int roughBytes() {
-        int characters = request.group().length()
-                + request.topic().length()
-                + request.wanted().expression().length();
-        return FIXED_BYTES + 2 * characters + filter.map(SqlFilter::roughBytes).orElse(0);
+        int characters = request.group().length() + request.attemptId().length();
+        return FIXED_BYTES
+                + 2 * characters
+                + request.wanted().roughBytes()
+                + exchange.request().fields().bytes()
+                + filter.map(SqlFilter::roughBytes).orElse(0);
     }
 }

@@ -63,8 +63,7 @@ public final class PopHandler implements Feature {
         offsets = new PopOffsets(parts);
         waiting = new WaitingPops(context, parts, new Resumption());
         source = new PopSource(context, parts, offsets, dead, waiting);
-        memory = new PopMemory(
-                context.lane(), context.config().limits().count(Limit.MAX_WAITING_PULLS), this::serveDeferred);
+        memory = new PopMemory(context, this::serveDeferred);
     }
 
     @Override
@@ -77,32 +76,24 @@ public final class PopHandler implements Feature {
 
     @Override
     public void leadership(Leadership leadership) {
-        sendOn();
+        waiting.sendOn();
     }
 
     @Override
     public void rebuilt() {
-        sendOn();
+        waiting.sendOn();
     }
 
     @Override
     public void draining() {
         isDraining = true;
-        sendOn();
+        waiting.sendOn();
     }
 
     @Override
     public void everySecond() {
         long count = parts.leadership().isHere() ? machine.state().invisibleCount() : 0;
         parts.gauges().set(BrokerMetric.POPPED_INVISIBLE, context.number(), count);
-    }
-
-    /// Sends the waiting pops on to the leader, which takes them for newly admitted.
-    private void sendOn() {
-        for (var pop : waiting.takeAll()) {
-            var exchange = pop.exchange();
-            access.revoked(pop.access(), exchange.request()).ifPresentOrElse(exchange::answer, exchange::askAgain);
-        }
     }
 
     private static Request.Pop popOf(Request.Notification wait) {
@@ -123,6 +114,7 @@ public final class PopHandler implements Feature {
     private void pop(Request.Pop request, Exchange exchange, boolean onlyReports) {
         var tooEarly = parts.level().rejection(FeatureLevel.POP, "POP consumers");
         if (exchange.rejectIfPresent(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly)) return;
+        exchange.keepOnly(exchange.request().content(), exchange.request().fields());
         var topic = parts.topics().find(request.topic());
         var group = groups.find(request.group());
         switch (PopRules.judge(request, group, topic)) {
@@ -178,7 +170,7 @@ public final class PopHandler implements Feature {
             return true;
         }
         if (memory.isFull() && !pop.onlyReports()) {
-            if (!memory.defer(pop)) tooMany(pop);
+            memory.defer(pop).ifPresent(why -> tooMany(pop, why));
             return true;
         }
         long begunNanos = context.clock().nanos();
@@ -300,25 +292,21 @@ public final class PopHandler implements Feature {
             nothing(search.pop());
             waiting.wakeWaiting(search.pop().key());
         } else if (isDraining) search.pop().exchange().askAgain();
-        else if (!waiting.pause(search)) tooMany(search.pop());
+        else waiting.pause(search).ifPresent(why -> tooMany(search.pop(), why));
     }
 
     /// The search has found nothing. A stale one may have missed messages, so the pop that waits longest looks again.
     private void await(PendingPop pop, boolean isStale) {
         if (pop.deadlineNanos() - context.clock().nanos() <= 0) nothing(pop);
         else if (isDraining) pop.exchange().askAgain();
-        else if (!waiting.await(pop)) tooMany(pop);
+        else waiting.await(pop).ifPresent(why -> tooMany(pop, why));
         if (isStale) waiting.wakeWaiting(pop.key());
     }
 
-    private void tooMany(PendingPop pop) {
+    private void tooMany(PendingPop pop, String why) {
         context.meter().add(BrokerMetric.PULLS_TOO_MANY, 1);
         if (pop.onlyReports()) answer(pop, false, true);
-        else
-            pop.exchange()
-                    .reject(
-                            ResponseCode.POLLING_FULL,
-                            "too many consumers are waiting on this node: max-waiting-pulls");
+        else pop.exchange().reject(ResponseCode.POLLING_FULL, why);
     }
 
     private void nothing(PendingPop pop) {

@@ -2,54 +2,86 @@
 package io.trijet.broker.pop;
 
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.config.Limit;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Bounds the memory for the message copies that pops hold until their record is safe. Above the bound, further pops
-/// are deferred; they resume in order as responses are sent. Owned by the shard's lane.
+/// Bounds the memory for the message copies that pops hold until their record is safe, for the shard and within the
+/// node's budget. Above the bound, further pops are deferred; they resume in order as responses are sent. Owned by the
+/// shard's lane.
+///
+/// Producers use the same share of the budget. So that they cannot stop the consumers, a shard that holds little may
+/// overdraw the share.
 final class PopMemory {
     /// A group commit of this size is efficient already.
     static final long MAX_BYTES = 8 << 20;
+    /// A shard that holds less may overdraw.
+    static final long ASSURED_BYTES = 1 << 20;
+    /// For all shards together.
+    static final long OVERDRAFT_BYTES = 16 << 20;
 
     private final Lane lane;
     private final int maxDeferred;
     private final Consumer<PendingPop> server;
+    private final MemoryAccount copies;
+    private final MemoryAccount polls;
     private final ArrayDeque<PendingPop> deferred = new ArrayDeque<>();
-    private long heldBytes;
     private boolean isResuming;
 
-    PopMemory(Lane lane, int maxDeferred, Consumer<PendingPop> server) {
-        this.lane = lane;
-        this.maxDeferred = maxDeferred;
+    PopMemory(ShardContext context, Consumer<PendingPop> server) {
         this.server = server;
+        lane = context.lane();
+        maxDeferred = context.config().limits().count(Limit.MAX_WAITING_PULLS);
+        copies = context.memory().open(MemoryShare.REQUESTS);
+        polls = context.memory().open(MemoryShare.POLLS);
     }
 
     boolean isFull() {
-        return heldBytes >= MAX_BYTES;
+        long heldBytes = copies.heldBytes();
+        return heldBytes >= MAX_BYTES || !copies.hasRoom(heldBytes < ASSURED_BYTES ? -OVERDRAFT_BYTES : 0);
     }
 
-    /// False if too many are deferred.
-    boolean defer(PendingPop pop) {
-        return deferred.size() < maxDeferred && deferred.add(pop);
+    /// Returns the reason if the pop cannot wait: too many do, or this shard has no response that would resume it.
+    Optional<String> defer(PendingPop pop) {
+        if (copies.heldBytes() == 0) return Optional.of(copies.reject());
+        if (deferred.size() >= maxDeferred)
+            return Optional.of("too many pops are waiting on this node: max-waiting-pulls = " + maxDeferred);
+        if (!polls.hasRoom(pop.roughBytes())) return Optional.of(polls.reject());
+        polls.reserve(pop.roughBytes());
+        deferred.add(pop);
+        return Optional.empty();
     }
 
     void hold(long bytes) {
-        heldBytes += bytes;
+        copies.reserve(bytes);
     }
 
     /// The record's outcome is known, whatever it is.
     void release(long bytes) {
-        heldBytes -= bytes;
+        copies.release(bytes);
         resumeSoon();
     }
 
+    private boolean awaitsResponse() {
+        return copies.heldBytes() > 0 && isFull();
+    }
+
     private void resumeSoon() {
-        if (isResuming || isFull() || deferred.isEmpty()) return;
+        if (isResuming || deferred.isEmpty() || awaitsResponse()) return;
         isResuming = true;
         lane.yieldThen(() -> {
             isResuming = false;
-            if (!isFull()) server.accept(deferred.remove());
+            if (!awaitsResponse()) resume(deferred.remove());
             resumeSoon();
         });
+    }
+
+    private void resume(PendingPop pop) {
+        polls.release(pop.roughBytes());
+        server.accept(pop);
     }
 }

@@ -5,10 +5,13 @@ import io.trijet.broker.pull.DueAlarm;
 import io.trijet.broker.pull.WaitingPulls;
 import io.trijet.broker.pull.WaitingPulls.Waiting;
 import io.trijet.environment.Connection;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -32,6 +36,10 @@ final class WaitingPops {
     private static final int MAX_WOKEN = 8;
 
     private static final int MAX_EXPIRED = 100;
+    /// Pops that are sent on to another leader in one turn.
+    static final int MAX_SENT_ON = 200;
+    /// A `Place` with its timer and its entries under two topics.
+    private static final int PLACE_BYTES = 640;
 
     /// Serves the pops.
     interface Server {
@@ -63,6 +71,9 @@ final class WaitingPops {
     private final WaitingPulls<PendingPop.Key, PendingPop> waiting;
     private final WaitingPulls<PendingPop.Key, PopSearch> searching;
     private final DueAlarm deadlines;
+    /// The places, and the pops that are yet to be sent on.
+    private final MemoryAccount memory;
+
     private final Map<PendingPop.Key, Place> places = new HashMap<>();
     /// The places that an arrival in a topic concerns: each is listed under its own topic and its group's retry topic.
     private final Map<String, Set<PendingPop.Key>> byTopic = new HashMap<>();
@@ -80,33 +91,35 @@ final class WaitingPops {
         this.parts = parts;
         this.server = server;
         var bounds = WaitingPulls.Limits.of(context.config().limits());
-        waiting = new WaitingPulls<>(bounds);
-        searching = new WaitingPulls<>(bounds);
+        waiting = new WaitingPulls<>(bounds, context.memory());
+        searching = new WaitingPulls<>(bounds, context.memory());
+        memory = context.memory().open(MemoryShare.POLLS);
         deadlines = new DueAlarm(context, this::expire);
     }
 
-    /// Lets the pop wait for messages until its deadline. False if too many wait.
-    boolean await(PendingPop pop) {
+    /// Lets the pop wait for messages until its deadline. Returns the reason if too many wait.
+    Optional<String> await(PendingPop pop) {
         var connection = pop.exchange().connection();
-        if (!waiting.park(new Waiting<>(pop.key(), connection, pop.deadlineNanos(), pop.roughBytes(), pop)))
-            return false;
+        var rejection = waiting.park(new Waiting<>(pop.key(), connection, pop.deadlineNanos(), pop.roughBytes(), pop));
+        if (rejection.isPresent()) return rejection;
         enter(pop, pop.deadlineNanos());
         dueTimesChanged(pop.key());
-        return true;
+        return Optional.empty();
     }
 
-    /// Lets the search continue after the lane's other work. False if too many wait for that.
-    boolean pause(PopSearch search) {
+    /// Lets the search continue after the lane's other work. Returns the reason if too many wait for that.
+    Optional<String> pause(PopSearch search) {
         var pop = search.pop();
         var place = places.get(pop.key());
         search.paused(place == null ? 0 : place.wakeUps);
         var connection = pop.exchange().connection();
-        if (!searching.park(new Waiting<>(pop.key(), connection, pop.searchDeadlineNanos(), pop.roughBytes(), search)))
-            return false;
+        var rejection = searching.park(
+                new Waiting<>(pop.key(), connection, pop.searchDeadlineNanos(), pop.roughBytes(), search));
+        if (rejection.isPresent()) return rejection;
         enter(pop, pop.searchDeadlineNanos());
         turns.add(pop.key());
         scheduleStep();
-        return true;
+        return Optional.empty();
     }
 
     boolean hasSearches() {
@@ -116,6 +129,7 @@ final class WaitingPops {
     private void enter(PendingPop pop, long deadlineNanos) {
         var key = pop.key();
         if (!places.containsKey(key)) {
+            memory.reserve(PLACE_BYTES);
             places.put(key, new Place(new DueAlarm(context, () -> lookAtDue(key))));
             for (var topic : topicsOf(key))
                 byTopic.computeIfAbsent(topic, _ -> new LinkedHashSet<>()).add(key);
@@ -130,6 +144,7 @@ final class WaitingPops {
         var place = places.remove(key);
         if (place == null) return;
         place.visibleAgain.cancel();
+        memory.release(PLACE_BYTES);
         for (var topic : topicsOf(key))
             byTopic.computeIfPresent(topic, (_, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys);
     }
@@ -138,8 +153,25 @@ final class WaitingPops {
         return List.of(key.topic(), Names.retryTopic(key.group()));
     }
 
-    /// Removes and returns all pops.
-    List<PendingPop> takeAll() {
+    /// Routes all pops anew, because the node that serves them may have changed.
+    void sendOn() {
+        var all = new ArrayDeque<>(takeAll());
+        for (var pop : all) memory.reserve(pop.roughBytes());
+        sendOn(all);
+    }
+
+    private void sendOn(ArrayDeque<PendingPop> pops) {
+        for (int left = MAX_SENT_ON; left > 0 && !pops.isEmpty(); left--) {
+            var pop = pops.remove();
+            memory.release(pop.roughBytes());
+            var exchange = pop.exchange();
+// The leader takes it for newly admitted.
+parts.access().revoked(pop.access(), exchange.request()).ifPresentOrElse(exchange::answer, exchange::askAgain);
+        }
+        if (!pops.isEmpty()) context.lane().yieldThen(() -> sendOn(pops));
+    }
+
+    private List<PendingPop> takeAll() {
         var all = new ArrayList<PendingPop>();
         for (var key : waiting.places())
             for (var each : waiting.takeAt(key, waiting.mark(), Integer.MAX_VALUE)) all.add(each.pull());

@@ -3,17 +3,24 @@ package io.trijet.broker.pull;
 
 import io.trijet.broker.filter.SqlFilter;
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.storage.index.QueueKey;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One pull request from its arrival to its response. Owned by the shard's lane.
 final class PendingPull {
+    /// What it holds besides its own subscription, its filter and its header fields.
+    private static final int FIXED_BYTES = 296;
+
+    private static final int TEXT_BYTES = 40;
+
     final Request.Pull pull;
     final QueueKey queue;
     final Rules rules;
@@ -66,14 +73,50 @@ final class PendingPull {
             AccessTable access,
             long deadlineNanos,
             boolean cameToLeader) {
-        this.pull = pull;
+        this.pull = withSharedNames(pull, rules.known);
         this.cameToLeader = cameToLeader;
-        queue = new QueueKey(pull.topic(), pull.queueId());
+        queue = new QueueKey(this.pull.topic(), pull.queueId());
         this.rules = rules;
         this.exchange = exchange;
         this.access = access;
         this.deadlineNanos = deadlineNanos;
         scanFrom = pull.queueOffset();
+    }
+
+    /// An equal pull whose names take no memory of their own.
+    private static Request.Pull withSharedNames(Request.Pull pull, PullAdmission.Known known) {
+        return new Request.Pull(
+                shared(pull.group(), Objects.requireNonNull(known.group()).name()),
+                shared(pull.topic(), Objects.requireNonNull(known.topic()).name()),
+                pull.queueId(),
+                pull.queueOffset(),
+                pull.maxMessages(),
+                pull.maxBytes(),
+                pull.sysFlag(),
+                pull.commitOffset(),
+                pull.suspendMillis(),
+                pull.expression(),
+                shared(pull.expressionType(), Subscription.TAG),
+                pull.subscriptionVersion());
+    }
+
+    private static String shared(String own, String known) {
+        return own.equals(known) ? known : own;
+    }
+
+    /// Frees what it does not need while it waits, and returns the approximate size of the rest. Only a signed pull
+    /// needs its fields, to verify the signature again.
+    int shrink() {
+        var request = exchange.request();
+        var fields = request.user() == null ? Fields.NONE : request.fields();
+        exchange.keepOnly(pull, fields);
+        int bytes = FIXED_BYTES + rules.filter().map(SqlFilter::roughBytes).orElse(0);
+        if (fields.bytes() > 0) bytes += TEXT_BYTES + fields.bytes();
+        if (PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUBSCRIPTION))
+            bytes += rules.wanted().roughBytes();
+        if (!pull.expressionType().equals(Subscription.TAG))
+            bytes += TEXT_BYTES + 2 * pull.expressionType().length();
+        return bytes + 2 * pull.expression().orElse("").length();
     }
 
     StaleOffsets.Reader reader() {

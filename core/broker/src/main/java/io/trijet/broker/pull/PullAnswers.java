@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class PullAnswers {
     /// Entries taken from the index in one go.
     private static final int LOOK_CEILING = 2048;
+    /// Looking at an index entry counts like reading so many bytes.
+    private static final int ENTRY_WORK_BYTES = 64;
 
     /// Result of a pull whose offset lies among the messages.
     enum Found {
@@ -49,6 +51,7 @@ final class PullAnswers {
     private final TrafficCounters traffic;
     private final Clock clock;
     private final Meter meter;
+    private long workBytes;
     /// Why the last message could not be read, if it is in the archive.
     private @Nullable ArchivedRecordException archived;
 
@@ -95,6 +98,11 @@ final class PullAnswers {
         return Found.ANSWERED;
     }
 
+    /// Grows with the bytes of messages and index entries that pulls read.
+    long workBytes() {
+        return workBytes;
+    }
+
     ArchivedRecordException archived() {
         return Objects.requireNonNull(archived);
     }
@@ -104,6 +112,7 @@ final class PullAnswers {
         long suggested = advice.forReaderAt(last.position(), log.end(), pulling);
         long bytes = 0;
         for (var view : views) bytes += view.bytes().byteSize();
+        workBytes += bytes;
         traffic.out(pulling.pull.group(), pulling.queue, scan.chosen().size(), bytes, begunNanos);
         meter.add(BrokerMetric.MESSAGES_OUT, scan.chosen().size());
         meter.add(BrokerMetric.MESSAGE_BYTES_OUT, bytes);
@@ -163,6 +172,7 @@ final class PullAnswers {
             if (entries.isEmpty()) break;
             scan.look(entries);
             left -= entries.size();
+            workBytes += (long) ENTRY_WORK_BYTES * entries.size();
             look = Math.min(2 * look, LOOK_CEILING);
         }
         return scan;

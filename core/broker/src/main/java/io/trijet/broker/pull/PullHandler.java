@@ -2,7 +2,6 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.feature.Feature;
-import io.trijet.broker.filter.SqlFilter;
 import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.RegistrationBarrier;
 import io.trijet.broker.group.StaleOffsets;
@@ -12,6 +11,8 @@ import io.trijet.broker.view.SummedGauges;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
@@ -22,7 +23,6 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.client.SharedMemberships;
-import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.message.MessageWriter;
@@ -51,8 +51,8 @@ public final class PullHandler implements Feature {
     private static final long TICK_NANOS = 10_000_000L;
     /// How long a consumer is kept that must go to another replica: it may not know the way yet.
     private static final long DETOUR_NANOS = 1_000_000_000L;
-    /// What a waiting pull holds besides its texts.
-    private static final int WAITING_BYTES = 512;
+    /// Bytes that woken pulls read before the lane does its other work.
+    private static final int STEP_BYTES = 1 << 20;
     /// Waiting pulls that are looked at, or answered, before the lane does its other work.
     static final int MAX_AT_ONCE = 500;
 
@@ -77,7 +77,6 @@ public final class PullHandler implements Feature {
             RegistrationBarrier peers,
             BiConsumer<String, QueueKey> whenAllPulled) {}
 
-    private final BrokerLimits limits;
     private final long maxHoldNanos;
     private final int maxScanned;
     private final AccessControl access;
@@ -105,6 +104,8 @@ public final class PullHandler implements Feature {
     private boolean isDraining;
     private final Set<Connection> watched = new HashSet<>();
     private final DueAlarm alarm;
+    /// The pulls that wait for the next step of their search.
+    private final MemoryAccount searching;
 
     public PullHandler(ShardContext context, Messages messages, Consumers consumers, SummedGauges gauges) {
         this.gauges = gauges;
@@ -116,7 +117,7 @@ public final class PullHandler implements Feature {
         stale = consumers.stale;
         whenAllPulled = consumers.whenAllPulled;
         peers = consumers.peers;
-        limits = context.config().limits();
+        var limits = context.config().limits();
         maxHoldNanos = limits.get(Limit.MAX_PULL_HOLD);
         maxScanned = limits.count(Limit.MAX_PULL_SCANNED);
         clock = context.clock();
@@ -128,7 +129,8 @@ public final class PullHandler implements Feature {
         queues = new PullableQueues(messages.queues, messages.writer, replication, this::wake);
         answers = new PullAnswers(
                 context, messages.log, messages.traffic, new ReplicaAdvice(context, replication), queues, stale);
-        waiting = new WaitingPulls<>(WaitingPulls.Limits.of(limits));
+        waiting = new WaitingPulls<>(WaitingPulls.Limits.of(limits), context.memory());
+        searching = context.memory().open(MemoryShare.POLLS);
         alarm = new DueAlarm(context, this::expire);
         messages.arrivals.listen(queues);
         messages.arrivals.onFetched(this::wake);
@@ -216,7 +218,16 @@ public final class PullHandler implements Feature {
     private void serveWoken(PendingPull pulling) {
         if (pulling.rules.filter().isEmpty()) serveAgain(pulling, false);
         // A filter reads the messages themselves: one such pull is a step.
-        else lane.yieldThen(() -> serveAgain(pulling, false));
+        else serveInNextStep(pulling, false);
+    }
+
+    private void serveInNextStep(PendingPull pulling, boolean first) {
+        int bytes = pulling.shrink();
+        searching.reserve(bytes);
+        lane.yieldThen(() -> {
+            searching.release(bytes);
+            serveAgain(pulling, first);
+        });
     }
 
     private void commit(PendingPull pulling) {
@@ -271,7 +282,7 @@ public final class PullHandler implements Feature {
             case ANSWERED -> {}
             case NONE_MATCHED -> {
                 boolean more = pulling.scanFrom < queues.range(pulling.queue).visible();
-                if (more && pulling.mayGoOn(maxScanned)) lane.yieldThen(() -> serveAgain(pulling, first));
+                if (more && pulling.mayGoOn(maxScanned) && searching.hasRoom(0)) serveInNextStep(pulling, first);
                 else if (first || more) answers.nothing(pulling);
                 else await(pulling);
             }
@@ -306,17 +317,15 @@ public final class PullHandler implements Feature {
         var connection = pulling.exchange.connection();
         if (isDraining || deadlineNanos - clock.nanos() <= 0) {
             answers.nothing(pulling);
-        } else if (waiting.park(new Waiting<>(pulling.queue, connection, deadlineNanos, bytesOf(pulling), pulling))) {
+            return;
+        }
+        var rejection =
+                waiting.park(new Waiting<>(pulling.queue, connection, deadlineNanos, pulling.shrink(), pulling));
+        if (pulling.exchange.rejectIfPresent(ResponseCode.POLLING_FULL, rejection)) {
+            meter.add(BrokerMetric.PULLS_TOO_MANY, 1);
+        } else {
             if (watched.add(connection)) connection.onClosed(lane, () -> forget(connection));
             setAlarm();
-        } else {
-            meter.add(BrokerMetric.PULLS_TOO_MANY, 1);
-            pulling.exchange.reject(
-                    ResponseCode.POLLING_FULL,
-                    "too many pulls are waiting on this node: max-waiting-pulls = "
-                            + limits.count(Limit.MAX_WAITING_PULLS) + ", max-waiting-pulls-per-connection = "
-                            + limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION) + ", max-waiting-pull-bytes = "
-                            + limits.get(Limit.MAX_WAITING_PULL_BYTES));
         }
     }
 
@@ -338,10 +347,11 @@ public final class PullHandler implements Feature {
     /// So many waiting pulls at a time that the lane's other work goes on: all may wait at one queue.
     private void lookAtWoken() {
         int left = MAX_AT_ONCE;
-        while (left > 0 && !woken.isEmpty()) {
+        long endBytes = answers.workBytes() + STEP_BYTES;
+        while (left > 0 && answers.workBytes() < endBytes && !woken.isEmpty()) {
             var next = woken.firstEntry();
-            var waiters = waiting.takeAt(next.getKey(), next.getValue(), left);
-            if (waiters.size() < left) woken.pollFirstEntry();
+            var waiters = waiting.takeAt(next.getKey(), next.getValue(), 1);
+            if (waiters.isEmpty()) woken.pollFirstEntry();
             left -= waiters.size();
             for (var waiter : waiters) serveWoken(waiter.pull());
         }
@@ -364,14 +374,5 @@ public final class PullHandler implements Feature {
     private void setAlarm() {
         gauges.set(BrokerMetric.PULLS_WAITING, shardNumber, waiting.count());
         waiting.nextDeadlineNanos().ifPresent(alarm::atNanos);
-    }
-
-    private static int bytesOf(PendingPull pulling) {
-        var pull = pulling.pull;
-        int characters = pull.group().length()
-                + pull.topic().length()
-                + pull.expression().orElse("").length();
-        int filter = pulling.rules.filter().map(SqlFilter::roughBytes).orElse(0);
-        return WAITING_BYTES + 2 * characters + filter;
     }
 }

@@ -2,24 +2,31 @@
 package io.trijet.broker.pull;
 
 import io.trijet.environment.Connection;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Long polls: requests for messages that wait until a message arrives, their deadline passes or their connection
 /// closes. `K` is what they wait on: a queue for pulls, a group's topic for pops.
 ///
-/// Owned by the shard's lane. Bounded in number, in number per connection and in bytes; a request over a limit is
-/// rejected, and its client retries later. Every operation costs O(log n) per pull it touches and never scans all
-/// pulls.
+/// Owned by the shard's lane. Bounded in number, in number per connection, in bytes and by the node's memory budget; a
+/// request over a limit is rejected, and its client retries later. Every operation costs O(log n) per pull it touches
+/// and never scans all pulls.
 public final class WaitingPulls<K, P> {
+    /// A `Waiting` and its entry among the deadlines.
+    private static final int ENTRY_BYTES = 88;
+    /// A place or a connection in its map.
+    private static final int KEY_BYTES = 48;
+
     /// Limits for the pulls that wait at once; `bytes` is the sum of what each says it holds.
     public record Limits(int count, int perConnection, long bytes) {
         public Limits {
@@ -37,44 +44,121 @@ public final class WaitingPulls<K, P> {
         }
     }
 
-    /// One request and where it waits.
-    public record Waiting<K, P>(K place, Connection connection, long deadlineNanos, int bytes, P pull) {}
+    /// One request and where it waits. It is a link in two rings, of its place and of its connection, each in the order
+    /// of arrival: sets would take twice the memory.
+    public static final class Waiting<K, P> {
+        private final K place;
+        private final Connection connection;
+        private final long deadlineNanos;
+        private final int bytes;
+        private final P pull;
+        private long number;
+        private Waiting<K, P> previousAtPlace = this;
+        private Waiting<K, P> nextAtPlace = this;
+        private Waiting<K, P> previousOfConnection = this;
+        private Waiting<K, P> nextOfConnection = this;
 
-    private record Ticket(long deadlineNanos, long number) implements Comparable<Ticket> {
-        @Override
-        public int compareTo(Ticket other) {
+        public Waiting(K place, Connection connection, long deadlineNanos, int bytes, P pull) {
+            this.place = place;
+            this.connection = connection;
+            this.deadlineNanos = deadlineNanos;
+            this.bytes = bytes + ENTRY_BYTES;
+            this.pull = pull;
+        }
+
+        public K place() {
+            return place;
+        }
+
+        public P pull() {
+            return pull;
+        }
+
+        private int compareDeadline(Waiting<K, P> other) {
             // The difference, not the values: the clock's origin is arbitrary and may be near the end of the range.
             int byDeadline = Long.signum(deadlineNanos - other.deadlineNanos);
             return byDeadline != 0 ? byDeadline : Long.compare(number, other.number);
         }
+
+        private void link(Waiting<K, P> firstAtPlace, Waiting<K, P> firstOfConnection) {
+            nextAtPlace = firstAtPlace;
+            previousAtPlace = firstAtPlace.previousAtPlace;
+            previousAtPlace.nextAtPlace = this;
+            nextAtPlace.previousAtPlace = this;
+            nextOfConnection = firstOfConnection;
+            previousOfConnection = firstOfConnection.previousOfConnection;
+            previousOfConnection.nextOfConnection = this;
+            nextOfConnection.previousOfConnection = this;
+        }
+
+        private void unlink() {
+            previousAtPlace.nextAtPlace = nextAtPlace;
+            nextAtPlace.previousAtPlace = previousAtPlace;
+            previousOfConnection.nextOfConnection = nextOfConnection;
+            nextOfConnection.previousOfConnection = previousOfConnection;
+        }
+    }
+
+    /// The requests of one place or connection; never empty.
+    private static final class Ring<K, P> {
+        private Waiting<K, P> first;
+        private int count;
+
+        Ring(Waiting<K, P> first) {
+            this.first = first;
+        }
+
+        /// True if it was the last one.
+        boolean remove(Waiting<K, P> waiting, Waiting<K, P> next) {
+            if (first.number == waiting.number) first = next;
+            return --count == 0;
+        }
     }
 
     private final Limits limits;
-    private final TreeMap<Ticket, Waiting<K, P>> byDeadline = new TreeMap<>();
-    private final Map<K, Set<Ticket>> byPlace = new HashMap<>();
-    private final Map<Connection, Set<Ticket>> byConnection = new HashMap<>();
+    private final MemoryAccount memory;
+    private final TreeSet<Waiting<K, P>> byDeadline = new TreeSet<>(Waiting::compareDeadline);
+    private final Map<K, Ring<K, P>> byPlace = new HashMap<>();
+    private final Map<Connection, Ring<K, P>> byConnection = new HashMap<>();
     private long bytes;
     private long parkedSoFar;
 
-    public WaitingPulls(Limits limits) {
+    public WaitingPulls(Limits limits, MemoryBudget budget) {
         this.limits = limits;
+        memory = budget.open(MemoryShare.POLLS);
     }
 
-    /// False if a limit would be passed: nothing waits then.
-    public boolean park(Waiting<K, P> waiting) {
+    /// Returns the reason if a limit would be passed: nothing waits then.
+    public Optional<String> park(Waiting<K, P> waiting) {
+        var rejection = rejection(waiting);
+        if (rejection.isPresent()) return rejection;
+        waiting.number = parkedSoFar++;
+        var atPlace = byPlace.computeIfAbsent(waiting.place, _ -> new Ring<>(waiting));
+        var ofConnection = byConnection.computeIfAbsent(waiting.connection, _ -> new Ring<>(waiting));
+        waiting.link(atPlace.first, ofConnection.first);
+        atPlace.count++;
+        ofConnection.count++;
+        byDeadline.add(waiting);
+        account(waiting.bytes);
+        return Optional.empty();
+    }
+
+    private Optional<String> rejection(Waiting<K, P> waiting) {
         var ofConnection = byConnection.get(waiting.connection);
-        boolean fits = byDeadline.size() < limits.count
-                && bytes + waiting.bytes <= limits.bytes
-                && (ofConnection == null || ofConnection.size() < limits.perConnection);
-        if (!fits) return false;
-        var ticket = new Ticket(waiting.deadlineNanos, parkedSoFar++);
-        byDeadline.put(ticket, waiting);
-        byPlace.computeIfAbsent(waiting.place, _ -> new LinkedHashSet<>()).add(ticket);
-        byConnection
-                .computeIfAbsent(waiting.connection, _ -> new LinkedHashSet<>())
-                .add(ticket);
-        bytes += waiting.bytes;
-        return true;
+        if (byDeadline.size() >= limits.count) return above(Limit.MAX_WAITING_PULLS, limits.count);
+        if (ofConnection != null && ofConnection.count >= limits.perConnection)
+            return above(Limit.MAX_WAITING_PULLS_PER_CONNECTION, limits.perConnection);
+        if (bytes + waiting.bytes > limits.bytes) return above(Limit.MAX_WAITING_PULL_BYTES, limits.bytes);
+        return memory.hasRoom(waiting.bytes) ? Optional.empty() : Optional.of(memory.reject());
+    }
+
+    private static Optional<String> above(Limit limit, long value) {
+        return Optional.of("too many pulls are waiting on this node: " + limit.key() + " = " + value);
+    }
+
+    private void account(int moreBytes) {
+        bytes += moreBytes;
+        memory.set(bytes + (long) KEY_BYTES * (byPlace.size() + byConnection.size()));
     }
 
     /// A number that pulls which come from now on have, or a higher one.
@@ -85,23 +169,26 @@ public final class WaitingPulls<K, P> {
     /// Takes out those that wait here since before `mark`, in the order they came, at most `max` of
     /// them.
     public List<Waiting<K, P>> takeAt(K place, long mark, int max) {
-        var tickets = byPlace.getOrDefault(place, Set.of()).stream()
-                .takeWhile(ticket -> ticket.number < mark)
-                .limit(max)
-                .toList();
-        return take(tickets);
+        var taken = new ArrayList<Waiting<K, P>>();
+        var ring = byPlace.get(place);
+        while (ring != null && ring.count > 0 && ring.first.number < mark && taken.size() < max)
+            taken.add(remove(ring.first));
+        return taken;
     }
 
     /// Takes out those of a connection.
     public List<Waiting<K, P>> takeOf(Connection connection) {
-        return take(List.copyOf(byConnection.getOrDefault(connection, Set.of())));
+        var taken = new ArrayList<Waiting<K, P>>();
+        var ring = byConnection.get(connection);
+        while (ring != null && ring.count > 0) taken.add(remove(ring.first));
+        return taken;
     }
 
     /// Takes out those whose time is over, earliest deadline first, at most `max` of them.
     public List<Waiting<K, P>> takeDue(long nowNanos, int max) {
         var due = new ArrayList<Waiting<K, P>>();
-        while (due.size() < max && !byDeadline.isEmpty() && byDeadline.firstKey().deadlineNanos - nowNanos <= 0) {
-            due.add(remove(byDeadline.firstKey()));
+        while (due.size() < max && !byDeadline.isEmpty() && byDeadline.first().deadlineNanos - nowNanos <= 0) {
+            due.add(remove(byDeadline.first()));
         }
         return due;
     }
@@ -116,32 +203,20 @@ public final class WaitingPulls<K, P> {
     }
 
     public OptionalLong nextDeadlineNanos() {
-        return byDeadline.isEmpty() ? OptionalLong.empty() : OptionalLong.of(byDeadline.firstKey().deadlineNanos);
+        return byDeadline.isEmpty() ? OptionalLong.empty() : OptionalLong.of(byDeadline.first().deadlineNanos);
     }
 
     public int count() {
         return byDeadline.size();
     }
 
-    private List<Waiting<K, P>> take(List<Ticket> tickets) {
-        var taken = new ArrayList<Waiting<K, P>>(tickets.size());
-        for (var ticket : tickets) taken.add(remove(ticket));
-        return taken;
-    }
-
-    private Waiting<K, P> remove(Ticket ticket) {
-        var waiting = byDeadline.remove(ticket);
-        if (waiting == null) throw new AssertionError("no pull waits with " + ticket);
-        forget(byPlace, waiting.place, ticket);
-        forget(byConnection, waiting.connection, ticket);
-        bytes -= waiting.bytes;
+    private Waiting<K, P> remove(Waiting<K, P> waiting) {
+        byDeadline.remove(waiting);
+        waiting.unlink();
+        byPlace.computeIfPresent(waiting.place, (_, ring) -> ring.remove(waiting, waiting.nextAtPlace) ? null : ring);
+        byConnection.computeIfPresent(
+                waiting.connection, (_, ring) -> ring.remove(waiting, waiting.nextOfConnection) ? null : ring);
+        account(-waiting.bytes);
         return waiting;
-    }
-
-    private static <I> void forget(Map<I, Set<Ticket>> index, I key, Ticket ticket) {
-        var tickets = index.getOrDefault(key, Set.of());
-        assert tickets.contains(ticket) : ticket + " does not wait at " + key;
-        tickets.remove(ticket);
-        if (tickets.isEmpty()) index.remove(key);
     }
 }

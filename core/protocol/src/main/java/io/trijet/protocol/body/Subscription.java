@@ -64,6 +64,13 @@ public record Subscription(
                 object.bool("classFilterMode", false));
     }
 
+    /// Approximate memory use.
+    public int roughBytes() {
+        int bytes = 200 + 2 * (topic.length() + expression.length() + expressionType.length());
+        for (var tag : tags) bytes += 48 + 2 * tag.length();
+        return bytes + 24 * tagHashes.size();
+    }
+
     public boolean isTagExpression() {
         return isTags(expressionType);
     }

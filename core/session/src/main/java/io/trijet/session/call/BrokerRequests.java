@@ -47,12 +47,18 @@ public final class BrokerRequests {
 
     /// The same with a request that depends on the time at which it is made.
     public void ask(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
+        Runnable[] hangUp = {() -> {}};
         submit(
                 call.caller(),
                 brokerName,
                 request.get(),
-                call::whenOver,
+                listener -> {
+                    hangUp[0] = listener;
+                    call.whenOver(listener);
+                },
                 result -> call.post(() -> {
+                    // A receive may ask hundreds of times.
+                    call.forget(hangUp[0]);
                     if (call.isOver() || !isWorthAnother(result, call.leftNanos())) then.accept(result);
                     else
                         call.after(PAUSE_NANOS, () -> {

@@ -102,6 +102,11 @@ public final class Call {
         else whenOver.add(then);
     }
 
+    /// Removes a listener of `whenOver`.
+    void forget(Runnable then) {
+        whenOver.remove(then);
+    }
+
     /// Runs `then` if the client does not get the whole answer. One listener.
     public void whenCutOff(Runnable then) {
         whenCutOff = then;

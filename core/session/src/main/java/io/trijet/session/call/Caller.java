@@ -48,6 +48,18 @@ public record Caller(Principal principal, GrpcClientConnection connection) {
         return connection.remote();
     }
 
+    /// Approximate memory use.
+    public int roughBytes() {
+        int proof = principal
+                .proof()
+                .map(signed -> 160
+                        + signed.user().length()
+                        + signed.text().length()
+                        + signed.signature().length())
+                .orElse(0);
+        return 128 + clientId().length() + principal.release().length() + proof;
+    }
+
     public ClientKey client() {
         return new ClientKey(Objects.requireNonNullElse(principal.user(), ""), clientId());
     }

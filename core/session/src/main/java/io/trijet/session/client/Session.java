@@ -3,6 +3,7 @@ package io.trijet.session.client;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.TelemetryCommand;
@@ -16,6 +17,7 @@ import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.ClientKey;
+import io.trijet.session.call.FilterSizes;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.message.BodyDecompressor;
 import io.trijet.session.message.Messages;
@@ -38,10 +40,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the session lane. The broker calls the methods of `SessionConnection`, from its own lanes.
 final class Session implements SessionConnection {
+    private static final int FIXED_BYTES = 640;
+    /// A stream's call, and the settings in both directions.
+    private static final int STREAM_BYTES = 800;
+    /// A topic in the settings.
+    private static final int TOPIC_BYTES = 300;
+
     /// What a client asked for on a stream, and what it was last sent there.
     static final class Stream {
         final Call call;
         final Settings wanted;
+        final long bytes;
 
         @Nullable
         Settings sent;
@@ -49,6 +58,7 @@ final class Session implements SessionConnection {
         Stream(Call call, Settings wanted) {
             this.call = call;
             this.wanted = wanted;
+            bytes = streamBytes(call, wanted);
         }
     }
 
@@ -65,11 +75,15 @@ final class Session implements SessionConnection {
 
     private final PendingCommands commands;
     private final long startedMillis;
+    private final MemoryAccount memory;
     private Caller caller;
     private Heartbeat heartbeat;
     private long registeredNanos;
+    private long streamsBytes;
+    private long reservedBytes;
 
-    Session(SessionLane lane, Caller caller, Heartbeat heartbeat, Consumer<Session> whenExpired) {
+    Session(SessionLane lane, Caller caller, Heartbeat heartbeat, Consumer<Session> whenExpired, MemoryAccount memory) {
+        this.memory = memory;
         this.lane = lane;
         this.caller = caller;
         this.heartbeat = heartbeat;
@@ -77,6 +91,34 @@ final class Session implements SessionConnection {
         remote = caller.remote();
         commands = new PendingCommands(lane);
         startedMillis = lane.wallMillis();
+        account();
+    }
+
+    /// Approximate memory use of a stream with these settings.
+    static long streamBytes(Call call, Settings wanted) {
+        long bytes = STREAM_BYTES + call.caller().roughBytes() + 2L * wanted.getSerializedSize();
+        for (var each : wanted.getSubscription().getSubscriptionsList())
+            bytes += TOPIC_BYTES + FilterSizes.of(each.getExpression());
+        return bytes + (long) TOPIC_BYTES * wanted.getPublishing().getTopicsCount();
+    }
+
+    /// What this stream takes now; 0 if it is not one of this session's.
+    long bytesOf(Call call) {
+        var stream = streams.get(call);
+        return stream == null ? 0 : stream.bytes;
+    }
+
+    private void account() {
+        long bytes = hasEnded() ? 0 : roughBytes();
+        memory.reserve(bytes - reservedBytes);
+        reservedBytes = bytes;
+    }
+
+    private long roughBytes() {
+        long bytes = FIXED_BYTES + caller.roughBytes() + streamsBytes;
+        for (var membership : memberships())
+            for (var subscription : membership.subscriptions()) bytes += subscription.roughBytes();
+        return bytes;
     }
 
     ClientKey client() {
@@ -85,13 +127,17 @@ final class Session implements SessionConnection {
 
     Stream attach(Call call, Settings wanted) {
         var stream = new Stream(call, wanted);
+        streamsBytes += stream.bytes - bytesOf(call);
         streams.putLast(call, stream);
         heartbeat = ClientHeartbeats.of(caller.clientId(), wanted);
+        account();
         return stream;
     }
 
     /// False if the stream was not one of this session's.
     boolean detach(Call call) {
+        streamsBytes -= bytesOf(call);
+        account();
         return streams.remove(call) != null;
     }
 
@@ -99,7 +145,9 @@ final class Session implements SessionConnection {
     boolean subscribe(ReceiveMessageRequest request) {
         var before = heartbeat;
         heartbeat = ClientHeartbeats.subscribed(before, request);
-        return !heartbeat.equals(before);
+        boolean isNews = !heartbeat.equals(before);
+        if (isNews) account();
+        return isNews;
     }
 
     List<ConsumerRegistration> memberships() {
@@ -150,6 +198,7 @@ final class Session implements SessionConnection {
     /// Ends the registration. Its streams stay open: the Node.js client would reopen them after it has shut down.
     void end() {
         closings.end();
+        account();
 
         var unanswered = List.copyOf(pending);
         streams.clear();

@@ -2,6 +2,7 @@
 package io.trijet.session.client;
 
 import io.trijet.broker.group.NewGroupRule;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
@@ -19,6 +20,7 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.CallPermissions;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.ClientKey;
+import io.trijet.session.call.FilterSizes;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
@@ -51,6 +53,7 @@ public final class Sessions {
     private final Supplier<Catalog> catalog;
     private final BooleanSupplier ordersNewGroups;
     private final Consumer<ClientKey> whenExpired;
+    private final MemoryAccount memory;
     private final Map<ClientKey, Session> byClient = new LinkedHashMap<>();
 
     /// `ordersNewGroups`: whether a consumer can create its group, and `NewGroupRule` decides on its order.
@@ -60,7 +63,9 @@ public final class Sessions {
             SettingsRules rules,
             Supplier<Catalog> catalog,
             BooleanSupplier ordersNewGroups,
-            Consumer<ClientKey> whenExpired) {
+            Consumer<ClientKey> whenExpired,
+            MemoryAccount memory) {
+        this.memory = memory;
         this.lane = lane;
         this.broker = broker;
         this.rules = rules;
@@ -81,7 +86,15 @@ public final class Sessions {
             call.reject(Code.UNRECOGNIZED_CLIENT_TYPE, "unknown client type " + wanted.getClientTypeValue());
         else if (!wanted.hasPublishing() && !wanted.hasSubscription())
             call.reject(Code.BAD_REQUEST, "there is no publishing or subscription data in settings");
+        else if (!hasRoom(wanted, call)) call.reject(Code.TOO_MANY_REQUESTS, memory.reject());
         else settle(wanted, call);
+    }
+
+    /// Settings that a stream repeats always fit.
+    private boolean hasRoom(Settings wanted, Call call) {
+        var session = byClient.get(call.caller().client());
+        long growth = Session.streamBytes(call, wanted) - (session == null ? 0 : session.bytesOf(call));
+        return growth <= 0 || memory.hasRoom(growth);
     }
 
     private void received(TelemetryCommand response, Call call) {
@@ -187,6 +200,12 @@ public final class Sessions {
             then.run();
             return;
         }
+        if (!memory.hasRoom(FilterSizes.of(request.getFilterExpression()))) {
+            // The consumer goes on without registering, unless its subscriptions decide on a new group's order.
+            if (catalog.get().whole().group(request.getGroup().getName()) != null) then.run();
+            else call.reject(Code.TOO_MANY_REQUESTS, memory.reject());
+            return;
+        }
         var session = join(caller, () -> ClientHeartbeats.of(caller.clientId(), type, request.getGroup()));
         boolean isNews = session.subscribe(request);
         if (awaitsGroup(session))
@@ -221,7 +240,7 @@ public final class Sessions {
     private Session join(Caller caller, Supplier<Heartbeat> heartbeat) {
         var known = byClient.get(caller.client());
         if (known != null && !known.hasEnded()) return known;
-        var session = new Session(lane, caller, heartbeat.get(), this::expired);
+        var session = new Session(lane, caller, heartbeat.get(), this::expired, memory);
         byClient.put(caller.client(), session);
         return session;
     }

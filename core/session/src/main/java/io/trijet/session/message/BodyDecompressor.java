@@ -7,7 +7,6 @@ import io.trijet.grpc.wire.Digest;
 import io.trijet.grpc.wire.DigestType;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.StoredMessage;
-import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.security.MessageDigest;
@@ -36,6 +35,14 @@ public final class BodyDecompressor {
         }
     }
 
+    public static boolean isCompressed(StoredMessage stored) {
+        return (stored.sysFlag() & MessageSysFlag.COMPRESSED) != 0;
+    }
+
+    public int inflatedBytes() {
+        return MAX_BYTES - leftBytes;
+    }
+
     /// The bytes must not change afterwards.
     static ByteString view(MemorySegment bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
@@ -44,7 +51,7 @@ public final class BodyDecompressor {
     /// MD5, as RocketMQ sends: each client writes a CRC in another way, and takes what it does not recognize for
     /// corrupted.
     Digest digest(ByteString body) {
-        md5.update(body.asReadOnlyByteBuffer());
+        body.asReadOnlyByteBufferList().forEach(md5::update);
         return Digest.newBuilder()
                 .setType(DigestType.MD5)
                 .setChecksum(HEX.formatHex(md5.digest()))
@@ -53,9 +60,10 @@ public final class BodyDecompressor {
 
     /// Empty if the body is compressed in an unknown way, or too large for what is left: the client gets it as it is.
     Optional<ByteString> of(StoredMessage stored) {
-        if ((stored.sysFlag() & MessageSysFlag.COMPRESSED) == 0) return Optional.of(view(stored.body()));
+        if (!isCompressed(stored)) return Optional.of(view(stored.body()));
         var inflater = new Inflater();
-        var all = new ByteArrayOutputStream();
+        // It grows without copying.
+        var all = ByteString.newOutput();
         try {
             inflater.setInput(stored.body().toArray(ValueLayout.JAVA_BYTE));
             var some = new byte[AT_ONCE];
@@ -64,7 +72,7 @@ public final class BodyDecompressor {
                 if (count == 0 || all.size() + count > leftBytes) return Optional.empty();
                 all.write(some, 0, count);
             }
-            return Optional.of(UnsafeByteOperations.unsafeWrap(all.toByteArray()));
+            return Optional.of(all.toByteString());
         } catch (DataFormatException _) {
             return Optional.empty();
         } finally {

@@ -7,17 +7,14 @@ import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.Status;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
-import io.trijet.protocol.message.MessageCodec;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
-import io.trijet.session.message.BodyDecompressor;
-import io.trijet.session.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Responds to receives with the result of a pop. Owned by the session lane.
-record Deliverer(SessionLane lane, Renewals renewals) {
+record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompression) {
     private static final Status NOTHING = Statuses.of(Code.MESSAGE_NOT_FOUND, "no new message");
 
     /// Whether a pop has no messages for now, and there is nothing wrong with it.
@@ -31,43 +28,44 @@ record Deliverer(SessionLane lane, Renewals renewals) {
 
     /// Messages for a receive that is over, or whose client has given up, are released.
     void answer(Receive receive, String brokerName, Result result) {
-        if (result instanceof Result.Popped popped) deliver(receive, brokerName, popped);
+        if (result instanceof Result.Popped popped) convert(new ReceiveResponse(receive, brokerName, popped));
         else answer(receive, isNothing(result) ? NOTHING : Statuses.of(result), List.of());
     }
 
-    private void deliver(Receive receive, String brokerName, Result.Popped popped) {
+    private void convert(ReceiveResponse response) {
+        if (response.isCompressed()) {
+            decompression.add(response, () -> finish(response)).ifPresent(why -> rejectAsBusy(response, why));
+        } else {
+            if (response.isWanted()) response.step();
+            finish(response);
+        }
+    }
+
+    private void finish(ReceiveResponse response) {
+        if (!response.isWanted()) release(response, NOTHING);
+        else if (!response.isComplete())
+            rejectAsBusy(response, "too many responses are waiting to be decompressed; try again");
+        else
+            renewals.rejection(response.receive())
+                    .ifPresentOrElse(why -> rejectAsBusy(response, why), () -> deliver(response));
+    }
+
+    private void deliver(ReceiveResponse response) {
+        var receive = response.receive();
         var call = receive.call();
-        var stored = popped.messages().stream()
-                .map(bytes -> MessageCodec.decode(bytes, 0))
-                .toList();
-        var held = stored.stream()
-                .map(each -> new UnackedMessage(
-                        receive.group(),
-                        receive.topic(),
-                        new Handle(
-                                popped.poppedMillis(),
-                                popped.invisibleMillis(),
-                                brokerName,
-                                each.queueId(),
-                                each.queueOffset(),
-                                each.physicalOffset())))
-                .toList();
-        if (call.isOver() || call.isTooLate()) {
-            renewals.release(call.caller(), held);
-            answerNothing(receive);
-            return;
-        }
-        var bodies = new BodyDecompressor();
-        var messages = new ArrayList<Message>();
-        for (int i = 0; i < stored.size(); i++) {
-            var message = Messages.toClient(stored.get(i), receive.topic(), bodies);
-            message.getSystemPropertiesBuilder()
-                    .setReceiptHandle(held.get(i).handle().write());
-            messages.add(message.build());
-        }
+        var held = response.unacked();
         if (receive.request().getAutoRenew()) renewals.hold(receive, held);
         call.whenCutOff(() -> renewals.release(call.caller(), held));
-        answer(receive, Statuses.OK, messages);
+        answer(receive, Statuses.OK, response.messages());
+    }
+
+    private void rejectAsBusy(ReceiveResponse response, String why) {
+        release(response, Statuses.of(Code.TOO_MANY_REQUESTS, why));
+    }
+
+    private void release(ReceiveResponse response, Status status) {
+        renewals.release(response.receive().call().caller(), response.unacked());
+        answer(response.receive(), status, List.of());
     }
 
     private void answer(Receive receive, Status status, List<Message> messages) {

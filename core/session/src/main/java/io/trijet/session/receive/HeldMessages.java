@@ -23,6 +23,11 @@ final class HeldMessages {
 
     static final long NEXT_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
 
+    /// A message with its handle and its times.
+    private static final int MESSAGE_BYTES = 152;
+    /// A topic and broker name, with the longest attempt id.
+    private static final int SOURCE_BYTES = 512;
+
     /// `receiveNumber` is that of the latest receive when the message was sent.
     private record Times(long begunNanos, long dueNanos, long receiveNumber) {
         Times dueAt(long nanos) {
@@ -36,6 +41,9 @@ final class HeldMessages {
     private final Map<UnackedMessage, Times> messages = new LinkedHashMap<>();
     private final Map<Source, Long> latestReceives = new HashMap<>();
     private final Map<Source, String> latestAttempts = new HashMap<>();
+    /// Each receive has its own copies of the names; the messages share the first.
+    private final Map<String, String> names = new HashMap<>();
+
     private long receiveCount;
 
     /// The consumer asks for more, which confirms that what it was sent from there has arrived. But a client repeats
@@ -50,7 +58,8 @@ final class HeldMessages {
         return lost;
     }
 
-    void add(UnackedMessage message, String attemptId, long nowNanos) {
+    void add(UnackedMessage sent, String attemptId, long nowNanos) {
+        var message = sent.withNames(name -> names.computeIfAbsent(name, _ -> name));
         latestAttempts.put(sourceOf(message), attemptId);
         latestReceives.putIfAbsent(sourceOf(message), receiveCount);
         messages.put(message, new Times(nowNanos, nowNanos + FIRST_NANOS, receiveCount));
@@ -62,6 +71,11 @@ final class HeldMessages {
 
     boolean isEmpty() {
         return messages.isEmpty();
+    }
+
+    /// Approximate memory use.
+    long roughBytes() {
+        return (long) MESSAGE_BYTES * messages.size() + (long) SOURCE_BYTES * latestReceives.size();
     }
 
     /// The messages to renew now. Forgets those that were held for too long.

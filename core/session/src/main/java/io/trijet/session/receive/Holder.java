@@ -15,6 +15,8 @@ final class Holder {
     /// The same while this connection is open, and the node that had the consumer's heartbeats may have died.
     private static final long OPEN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    private static final int FIXED_BYTES = 800;
+
     private final String group;
     private final HeldMessages messages = new HeldMessages();
     private Caller caller;
@@ -44,6 +46,11 @@ final class Holder {
 
     HeldMessages messages() {
         return messages;
+    }
+
+    /// Approximate memory use.
+    long roughBytes() {
+        return FIXED_BYTES + caller.roughBytes() + messages.roughBytes();
     }
 
     /// Requests on the consumer's behalf carry the signature of its latest receive.

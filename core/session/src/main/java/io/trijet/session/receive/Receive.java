@@ -6,11 +6,14 @@ import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.session.call.Call;
+import io.trijet.session.call.FilterSizes;
 import java.util.concurrent.TimeUnit;
 
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
 record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
     private static final int ALL_QUEUES = -1;
+    /// The call, its parsed request, and what connects it with its pop or its `TopicWatch`.
+    private static final int FIXED_BYTES = 900;
 
     String group() {
         return request.getGroup().getName();
@@ -27,6 +30,14 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
 
     String attemptId() {
         return request.getAttemptId();
+    }
+
+    /// Approximate memory use. The shard counts its pop, and the transport its stream.
+    long roughBytes() {
+        return FIXED_BYTES
+                + call.caller().roughBytes()
+                + request.getSerializedSize()
+                + FilterSizes.of(request.getFilterExpression());
     }
 
     long leftMillis(long nowNanos) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.Result;
@@ -12,6 +15,7 @@ import io.trijet.session.client.Sessions;
 import io.trijet.shard.state.Catalog;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -27,6 +31,9 @@ public final class Receiving {
     private static final long MAX_INVISIBLE_MILLIS = 12 * 3_600_000L;
     private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+    /// Without room in the memory budget, a receive up to this size still gets the messages that are there.
+    private static final int SMALL_BYTES = 4 << 10;
+
     /// Consumers that have all of this in common may see the same.
     private record WatchKey(String group, String topic, String user, String host) {}
 
@@ -36,16 +43,23 @@ public final class Receiving {
     private final Renewals renewals;
     private final Supplier<Catalog> catalog;
     private final Deliverer deliverer;
+    private final MemoryAccount memory;
     private final Map<WatchKey, TopicWatch> watches = new HashMap<>();
 
     public Receiving(
-            SessionLane lane, BrokerRequests broker, Sessions sessions, Renewals renewals, Supplier<Catalog> catalog) {
+            SessionLane lane,
+            BrokerRequests broker,
+            Sessions sessions,
+            Renewals renewals,
+            Supplier<Catalog> catalog,
+            MemoryBudget budget) {
         this.lane = lane;
         this.broker = broker;
         this.sessions = sessions;
         this.renewals = renewals;
         this.catalog = catalog;
-        deliverer = new Deliverer(lane, renewals);
+        deliverer = new Deliverer(lane, renewals, new DecompressionQueue(lane, budget));
+        memory = budget.open(MemoryShare.POLLS);
     }
 
     public void receive(ReceiveMessageRequest request, Call call) {
@@ -75,10 +89,28 @@ public final class Receiving {
     }
 
     private void receive(Receive receive) {
-        if (receive.request().getAutoRenew()) {
-            renewals.asked(receive);
-            waitThere(receive);
-        } else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);
+        var call = receive.call();
+        if (receive.request().getAutoRenew()) renewals.asked(receive);
+        long bytes = receive.roughBytes();
+        boolean mayWait = memory.hasRoom(bytes);
+        var rejection = mayWait || bytes <= SMALL_BYTES ? renewals.rejection(receive) : Optional.of(memory.reject());
+        if (rejection.isPresent()) {
+            call.reject(Code.TOO_MANY_REQUESTS, rejection.get());
+            return;
+        }
+        memory.reserve(bytes);
+        call.whenOver(() -> memory.release(bytes));
+        if (!mayWait) lookOnce(receive);
+        else if (receive.request().getAutoRenew()) waitThere(receive);
+        else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);
+    }
+
+    /// An empty response would make the client ask again at once.
+    private void lookOnce(Receive receive) {
+        broker.ask(receive.call(), receive.broker(), receive.pop(0), result -> {
+            if (Deliverer.isNothing(result)) receive.call().reject(Code.TOO_MANY_REQUESTS, memory.reject());
+            else deliverer.answer(receive, receive.broker(), result);
+        });
     }
 
     /// Asks again while there is nothing: a forwarded pop is answered sooner than the client wants, and one above a

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.session.call.BrokerRequests;
@@ -10,9 +13,11 @@ import io.trijet.session.call.SessionLane;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.client.SharedMemberships;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Keeps the messages that this node sent to push consumers invisible while they are being processed (RocketMQ:
@@ -26,14 +31,25 @@ public final class Renewals {
 
     /// After this time a released message is visible to other consumers.
     private static final long RELEASED_MILLIS = 1000;
+    /// Held messages may take so much even if the share is used up otherwise.
+    private static final long ASSURED_BYTES = 4 << 20;
+    /// A consumer that holds messages gets more only while so much is left for the others, and for new clients.
+    private static final long HEADROOM_BYTES = 4 << 20;
 
     private final SessionLane lane;
     private final BrokerRequests broker;
     private final SharedMemberships memberships;
     private final Meter meter;
     private final Map<ClientKey, List<Holder>> holders = new LinkedHashMap<>();
+    private final Map<String, InvisibleTimeChanges> changes = new HashMap<>();
+    private final MemoryBudget budget;
+    /// Follows new and acknowledged messages at once, and all else every second.
+    private final MemoryAccount memory;
 
-    public Renewals(SessionLane lane, BrokerRequests broker, SharedMemberships memberships, Meter meter) {
+    public Renewals(
+            SessionLane lane, BrokerRequests broker, SharedMemberships memberships, Meter meter, MemoryBudget budget) {
+        this.budget = budget;
+        memory = budget.open(MemoryShare.CLIENTS);
         this.meter = meter;
         this.lane = lane;
         this.broker = broker;
@@ -55,20 +71,35 @@ public final class Renewals {
         }
     }
 
+    /// Why the consumer gets no more messages until some are acknowledged.
+    Optional<String> rejection(Receive receive) {
+        if (!receive.request().getAutoRenew() || memory.heldBytes() < ASSURED_BYTES) return Optional.empty();
+        boolean holdsNone = holdersOf(receive.call().caller().client()).stream()
+                .allMatch(holder -> holder.messages().isEmpty());
+        return memory.hasRoom(holdsNone ? -ASSURED_BYTES : HEADROOM_BYTES)
+                ? Optional.empty()
+                : Optional.of(memory.reject());
+    }
+
     /// The messages are about to be sent to the consumer.
     void hold(Receive receive, List<UnackedMessage> messages) {
         var caller = receive.call().caller();
         var all = holders.computeIfAbsent(caller.client(), _ -> new ArrayList<>());
+        long before = roughBytes(all);
         if (all.stream().noneMatch(each -> each.isOf(caller, receive.group())))
             all.add(new Holder(caller, receive.group(), lane.nanos()));
         for (var holder : all)
             if (holder.isOf(caller, receive.group()))
                 for (var message : messages) holder.messages().add(message, receive.attemptId(), lane.nanos());
+        memory.reserve(roughBytes(all) - before);
     }
 
     /// The consumer acknowledges the message or sets its invisible time itself.
     void forget(Caller caller, UnackedMessage message) {
-        for (var holder : holdersOf(caller.client())) holder.messages().remove(message);
+        var all = holdersOf(caller.client());
+        long before = roughBytes(all);
+        for (var holder : all) holder.messages().remove(message);
+        memory.release(before - roughBytes(all));
     }
 
     /// The messages did not reach the consumer: they are soon visible again, and the attempt does not count. If this
@@ -77,7 +108,7 @@ public final class Renewals {
         for (var message : messages) {
             forget(caller, message);
             meter.add(BrokerMetric.POP_RELEASED, 1);
-            broker.askAfterwards(caller, message.handle().broker(), message.returnAfter(RELEASED_MILLIS), _ -> {});
+            changesOf(message).submit(caller, () -> message.returnAfter(RELEASED_MILLIS), _ -> {});
         }
     }
 
@@ -97,6 +128,7 @@ public final class Renewals {
         holders.values()
                 .removeIf(all -> all.removeIf(holder -> holder.messages().isEmpty()) && all.isEmpty());
         for (var all : holders.values()) all.forEach(this::look);
+        memory.set(holders.values().stream().mapToLong(Renewals::roughBytes).sum());
     }
 
     /// A living consumer whose connection has closed loses what may not have reached it. Nobody would get these
@@ -119,13 +151,11 @@ public final class Renewals {
 
     private void renew(Holder holder, UnackedMessage message) {
         meter.add(BrokerMetric.POP_RENEWALS, 1);
-        broker.askAfterwards(
-                holder.caller(), message.handle().broker(), message.hideFor(HeldMessages.RENEWED_MILLIS), result -> {
-                    if (result.code() == ResponseCode.NO_MESSAGE)
-                        holder.messages().remove(message); // The handle is spent.
-                    else if (result.code() != ResponseCode.SUCCESS)
-                        holder.messages().tryAgain(message, lane.nanos() + RETRY_NANOS);
-                });
+        changesOf(message).submit(holder.caller(), () -> message.hideFor(HeldMessages.RENEWED_MILLIS), result -> {
+            if (result.code() == ResponseCode.NO_MESSAGE) holder.messages().remove(message); // The handle is spent.
+            else if (result.code() != ResponseCode.SUCCESS)
+                holder.messages().tryAgain(message, lane.nanos() + RETRY_NANOS);
+        });
     }
 
     /// The attempt counts: a message that kills its consumers must reach the dead-letter queue.
@@ -133,7 +163,18 @@ public final class Renewals {
         var messages = holder.messages().takeAll();
         meter.add(BrokerMetric.POP_RELEASED, messages.size());
         for (var message : messages)
-            broker.askAfterwards(holder.caller(), message.handle().broker(), message.hideFor(RELEASED_MILLIS), _ -> {});
+            changesOf(message).submit(holder.caller(), () -> message.hideFor(RELEASED_MILLIS), _ -> {});
+    }
+
+    private InvisibleTimeChanges changesOf(UnackedMessage message) {
+        return changes.computeIfAbsent(
+                message.handle().broker(), name -> new InvisibleTimeChanges(lane, broker, name, budget));
+    }
+
+    private static long roughBytes(List<Holder> all) {
+        long bytes = 0;
+        for (var holder : all) bytes += holder.roughBytes();
+        return bytes;
     }
 
     private List<Holder> holdersOf(ClientKey client) {

@@ -3,10 +3,11 @@ package io.trijet.session.receive;
 
 import io.trijet.protocol.Result;
 import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
 import io.trijet.session.call.SessionLane;
-import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -37,7 +38,7 @@ final class TopicWatch {
 
     private final Consumer<TopicWatch> whenEmpty;
     private final Map<String, Place> places = new LinkedHashMap<>();
-    private final ArrayDeque<MultiShardReceive> waiting = new ArrayDeque<>();
+    private final SequencedMap<Call, MultiShardReceive> waiting = new LinkedHashMap<>();
 
     TopicWatch(SessionLane lane, BrokerRequests broker, Consumer<TopicWatch> whenEmpty) {
         this.broker = broker;
@@ -48,6 +49,8 @@ final class TopicWatch {
     void enter(MultiShardReceive receive) {
         // The cluster may have got a broker name.
         for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new Place());
+        var call = receive.receive().call();
+        call.whenOver(() -> waiting.remove(call));
         missed(receive, receive.receive().broker());
     }
 
@@ -68,7 +71,8 @@ final class TopicWatch {
                 .filter(place -> !place.getValue().isAsked)
                 .map(Map.Entry::getKey)
                 .findFirst();
-        next.ifPresentOrElse(name -> look(receive, name), () -> waiting.add(receive));
+        next.ifPresentOrElse(
+                name -> look(receive, name), () -> waiting.put(receive.receive().call(), receive));
     }
 
     private void look(MultiShardReceive receive, String name) {
@@ -85,12 +89,8 @@ final class TopicWatch {
     }
 
     private void wake(String name, int max) {
-        for (int woken = 0; woken < max && !waiting.isEmpty(); ) {
-            var receive = waiting.remove();
-            if (receive.isOver()) continue;
-            look(receive, name);
-            woken++;
-        }
+        for (int woken = 0; woken < max && !waiting.isEmpty(); woken++)
+            look(waiting.pollFirstEntry().getValue(), name);
     }
 
     private void askAfter(long pauseMillis, String name, MultiShardReceive asker) {
@@ -108,13 +108,15 @@ final class TopicWatch {
     private void notified(String name, Result result) {
         var place = places.get(name);
         if (place == null) return;
-        waiting.removeIf(MultiShardReceive::isOver);
         if (waiting.isEmpty() || result.equals(new Result.Available(true, false))) {
             place.isAsked = false;
             wake(name, 1);
         } else {
             place.misses = 0;
-            askAfter(result.equals(new Result.Available(false, false)) ? 0 : REJECTED_MILLIS, name, waiting.getFirst());
+            askAfter(
+                    result.equals(new Result.Available(false, false)) ? 0 : REJECTED_MILLIS,
+                    name,
+                    waiting.firstEntry().getValue());
         }
         if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isAsked)) whenEmpty.accept(this);
     }

@@ -6,12 +6,27 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.body.BatchAck;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// A message that a consumer of a group has received and not acknowledged.
 record UnackedMessage(String group, String topic, Handle handle) {
     /// Empty if the text is no receipt handle.
     static Optional<UnackedMessage> of(Resource group, Resource topic, String handle) {
         return Handle.read(handle).map(known -> new UnackedMessage(group.getName(), topic.getName(), known));
+    }
+
+    /// `equal` returns an equal string for each name.
+    UnackedMessage withNames(UnaryOperator<String> equal) {
+        return new UnackedMessage(
+                equal.apply(group),
+                equal.apply(topic),
+                new Handle(
+                        handle.poppedMillis(),
+                        handle.invisibleMillis(),
+                        equal.apply(handle.broker()),
+                        handle.queueId(),
+                        handle.queueOffset(),
+                        handle.physicalOffset()));
     }
 
     Request.Acknowledge acknowledge() {

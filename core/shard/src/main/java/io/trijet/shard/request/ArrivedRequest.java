@@ -128,6 +128,13 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, same, fields, other, format, connection, arrivedNanos, submission);
     }
 
+    /// The same with an equal content, a copy of these fields, and nothing else of its frame, which may be large.
+    public ArrivedRequest reducedTo(Request equal, Fields kept) {
+        var own =
+                kept.bytes() == 0 ? Fields.NONE : Fields.builder().addAll(kept).build();
+        return new ArrivedRequest(command, equal, own, Response.NO_BODY, format, connection, arrivedNanos, submission);
+    }
+
     /// With more fields, which do not change what is asked.
     public ArrivedRequest withFields(Fields other) {
         return new ArrivedRequest(command, content, other, body, format, connection, arrivedNanos, submission);

@@ -2,6 +2,8 @@
 package io.trijet.shard.request;
 
 import io.trijet.environment.Connection;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.Result;
 import io.trijet.shard.append.AppendOutcome;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane. `answer` or `abandon` is called once; the response to a one-way request is dropped.
 public final class Exchange {
-    private final ArrivedRequest request;
+    private ArrivedRequest request;
     private final ResponseWriter answers;
     private final Consumer<ArrivedRequest> again;
     private final RequestGuard guard;
@@ -117,6 +119,11 @@ public final class Exchange {
             case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);
             case UNKNOWN -> abandon(whenLost);
         }
+    }
+
+    /// Frees the request's frame before a long wait: see `ArrivedRequest.reducedTo`.
+    public void keepOnly(Request content, Fields fields) {
+        request = request.reducedTo(content, fields);
     }
 
     public boolean isAnswered() {

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.session.call.SessionLane;
+import java.util.ArrayDeque;
+import java.util.Optional;
+/// Completes the responses that have compressed bodies, one response at a time and in steps. A stored byte can inflate
+/// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
+/// lane.
+import java.util.concurrent.TimeUnit;
+
+final class DecompressionQueue {
+    /// So many responses may wait even if producers have used up the share.
+    private static final int ASSURED_COUNT = 4;
+    /// The messages' invisible time runs while they wait.
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private record Entry(ReceiveResponse response, long deadlineNanos, Runnable whenDone) {}
+
+    private final SessionLane lane;
+    private final MemoryAccount memory;
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+
+    DecompressionQueue(SessionLane lane, MemoryBudget budget) {
+        this.lane = lane;
+        memory = budget.open(MemoryShare.REQUESTS);
+    }
+
+    /// Returns the reason if there is no room. Otherwise `whenDone` runs once the response is complete, is no longer
+    /// wanted, or has waited too long.
+    Optional<String> add(ReceiveResponse response, Runnable whenDone) {
+        if (entries.size() >= ASSURED_COUNT && !memory.hasRoom(response.roughBytes()))
+            return Optional.of(memory.reject());
+        memory.reserve(response.roughBytes());
+        if (entries.isEmpty()) lane.yieldThen(this::step);
+        entries.add(new Entry(response, lane.nanos() + MAX_WAIT_NANOS, whenDone));
+        return Optional.empty();
+    }
+
+    private void step() {
+        var first = entries.getFirst();
+        var response = first.response;
+        var call = response.receive().call();
+        boolean isLate = response.messages().isEmpty() && lane.nanos() - first.deadlineNanos > 0;
+        boolean goesOn = response.isWanted() && !isLate;
+        memory.release(response.roughBytes());
+        if (goesOn) call.guard(response::step);
+        if (goesOn && !response.isComplete()) memory.reserve(response.roughBytes());
+        else call.guard(entries.remove().whenDone);
+        if (!entries.isEmpty()) lane.yieldThen(this::step);
+    }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.Result;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.SessionLane;
+/// Submits the renewals and releases of one shard's messages in order, a limited number at a time. All messages of all
+/// consumers can be due in the same second, and a request takes several times the memory of a held message. Owned by
+/// the session lane.
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+final class InvisibleTimeChanges {
+    static final int MAX_IN_FLIGHT = 512;
+    /// A change fails if it has waited so long, which is before its message is due again.
+    private static final long MAX_WAIT_NANOS = HeldMessages.NEXT_NANOS / 2;
+
+    private static final int CHANGE_BYTES = 64;
+    private static final Result LATE = new Result.Unknown("too many changes of invisible times are waiting");
+
+    private record Change(
+            Caller caller, Supplier<Request.Encodable> request, Consumer<Result> then, long deadlineNanos) {}
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+    private final String brokerName;
+    private final MemoryAccount memory;
+    private final ArrayDeque<Change> waiting = new ArrayDeque<>();
+    private int inFlightCount;
+    private boolean isStepDue;
+
+    InvisibleTimeChanges(SessionLane lane, BrokerRequests broker, String brokerName, MemoryBudget budget) {
+        this.lane = lane;
+        this.broker = broker;
+        this.brokerName = brokerName;
+        memory = budget.open(MemoryShare.REQUESTS);
+    }
+
+    void submit(Caller caller, Supplier<Request.Encodable> request, Consumer<Result> then) {
+        memory.reserve(CHANGE_BYTES);
+        waiting.add(new Change(caller, request, then, lane.nanos() + MAX_WAIT_NANOS));
+        submitWaiting();
+    }
+
+    private void submitWaiting() {
+        while (inFlightCount < MAX_IN_FLIGHT && !waiting.isEmpty()) {
+            var change = waiting.remove();
+            memory.release(CHANGE_BYTES);
+            if (lane.nanos() - change.deadlineNanos > 0) change.then.accept(LATE);
+            else ask(change);
+        }
+    }
+
+    private void ask(Change change) {
+        broker.askAfterwards(change.caller, brokerName, change.request.get(), result -> {
+            inFlightCount--;
+            continueSoon();
+            change.then.accept(result);
+        });
+        inFlightCount++;
+    }
+
+    /// Rejections come at once, and would chain all requests in one pass of the lane.
+    private void continueSoon() {
+        if (isStepDue || waiting.isEmpty()) return;
+        isStepDue = true;
+        lane.yieldThen(() -> {
+            isStepDue = false;
+            submitWaiting();
+        });
+    }
+}

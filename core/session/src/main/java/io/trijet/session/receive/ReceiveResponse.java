@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.grpc.wire.Message;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.session.message.BodyDecompressor;
+import io.trijet.session.message.Messages;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The messages that were popped for a receive, while they are converted to the client's format. Owned by the session
+/// lane.
+final class ReceiveResponse {
+    /// Inflated bytes after which a step ends.
+    private static final int STEP_BYTES = 256 << 10;
+    /// A decoded message and its handle.
+    private static final int MESSAGE_BYTES = 512;
+
+    private final Receive receive;
+    private final long storedBytes;
+    private final List<StoredMessage> stored;
+    private final List<UnackedMessage> unacked = new ArrayList<>();
+    private final List<Message> converted = new ArrayList<>();
+    private final BodyDecompressor bodies = new BodyDecompressor();
+
+    ReceiveResponse(Receive receive, String brokerName, Result.Popped popped) {
+        this.receive = receive;
+        storedBytes = popped.bytes();
+        stored = popped.messages().stream()
+                .map(bytes -> MessageCodec.decode(bytes, 0))
+                .toList();
+        for (var each : stored) {
+            var handle = new Handle(
+                    popped.poppedMillis(),
+                    popped.invisibleMillis(),
+                    brokerName,
+                    each.queueId(),
+                    each.queueOffset(),
+                    each.physicalOffset());
+            unacked.add(new UnackedMessage(receive.group(), receive.topic(), handle));
+        }
+    }
+
+    Receive receive() {
+        return receive;
+    }
+
+    List<UnackedMessage> unacked() {
+        return unacked;
+    }
+
+    List<Message> messages() {
+        return converted;
+    }
+
+    /// False if the receive is over, or its client has given up.
+    boolean isWanted() {
+        return !receive.call().isOver() && !receive.call().isTooLate();
+    }
+
+    boolean isCompressed() {
+        return stored.stream().anyMatch(BodyDecompressor::isCompressed);
+    }
+
+    boolean isComplete() {
+        return converted.size() == stored.size();
+    }
+
+    /// Converts at least one more message, and all if none is compressed.
+    void step() {
+        int endBytes = bodies.inflatedBytes() + STEP_BYTES;
+        while (!isComplete() && bodies.inflatedBytes() < endBytes) {
+            int next = converted.size();
+            var message = Messages.toClient(stored.get(next), receive.topic(), bodies);
+            message.getSystemPropertiesBuilder()
+                    .setReceiptHandle(unacked.get(next).handle().write());
+            converted.add(message.build());
+        }
+    }
+
+    /// Approximate memory use so far.
+    long roughBytes() {
+        return storedBytes + (long) MESSAGE_BYTES * stored.size() + bodies.inflatedBytes();
+    }
+}
