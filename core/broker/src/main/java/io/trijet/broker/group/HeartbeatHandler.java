@@ -26,6 +26,7 @@ import io.trijet.shard.client.SessionConnection;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +56,7 @@ public final class HeartbeatHandler implements Feature {
     private final GroupCreator creator;
     private final ClientPushes pushes;
     private final ShardContext context;
+    private final Set<Connection> watched = new HashSet<>();
     private final Set<String> changed = new TreeSet<>();
     private Lane.@Nullable Timer scan;
 
@@ -177,7 +179,11 @@ public final class HeartbeatHandler implements Feature {
 
     private void watch(Connection connection) {
         if (scan == null) scan = context.after(SCAN_NANOS, this::expire);
-        connection.onClosed(context.lane(), () -> report(registry.closed(connection)));
+        if (!watched.add(connection)) return;
+        connection.onClosed(context.lane(), () -> {
+            watched.remove(connection);
+            report(registry.closed(connection));
+        });
     }
 
     private void expire() {

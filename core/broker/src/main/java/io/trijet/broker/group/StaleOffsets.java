@@ -2,6 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.environment.Address;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Replication;
@@ -22,6 +23,12 @@ import java.util.OptionalLong;
 /// has returned on the same connection. Forgetting the last of these makes a consumer repeat messages, never skip one.
 public final class StaleOffsets {
     static final int MAX_READERS = 100_000;
+    /// So many are remembered whatever the memory budget says.
+    private static final int ASSURED_READERS = 10_000;
+
+    private static final long READER_BYTES = 112;
+    /// Left for clients that register.
+    private static final long HEADROOM_BYTES = 4 << 20;
 
     /// A consumer of one queue, by the address of its connection.
     public record Reader(Address client, String group, QueueKey queue) {}
@@ -30,13 +37,16 @@ public final class StaleOffsets {
     private final ConsumeQueues queues;
     private final StateMachine machine;
     private final Meter meter;
+    private final MemoryAccount memory;
 
     /// The least recently served first.
     private final LinkedHashMap<Reader, Long> given = new LinkedHashMap<>();
 
     private long generationId;
 
-    public StaleOffsets(Replication replication, ConsumeQueues queues, StateMachine machine, Meter meter) {
+    public StaleOffsets(
+            Replication replication, ConsumeQueues queues, StateMachine machine, Meter meter, MemoryAccount memory) {
+        this.memory = memory;
         this.replication = replication;
         this.queues = queues;
         this.machine = machine;
@@ -46,7 +56,7 @@ public final class StaleOffsets {
     /// False except for some time after a forced recovery. Tools may read at any offset.
     public boolean areSought(String group) {
         var recovery = replication.recovery();
-        if (recovery.checkedFrom().isEmpty() || recovery.generation().id() != generationId) given.clear();
+        if (recovery.checkedFrom().isEmpty() || recovery.generation().id() != generationId) forgetAll();
         generationId = recovery.generation().id();
         return recovery.checkedFrom().isPresent() && !group.equals(Names.TOOLS_GROUP);
     }
@@ -67,7 +77,14 @@ public final class StaleOffsets {
     /// Records that the reader, whose offset was trusted, was given `nextOffset` to continue at.
     public void gave(Reader reader, long nextOffset) {
         given.putLast(reader, Math.max(nextOffset, given.getOrDefault(reader, 0L)));
-        if (given.size() > MAX_READERS) given.pollFirstEntry();
+        if (given.size() > (memory.hasRoom(HEADROOM_BYTES) ? MAX_READERS : ASSURED_READERS)) given.pollFirstEntry();
+        memory.set(READER_BYTES * given.size());
+    }
+
+    private void forgetAll() {
+        if (given.isEmpty()) return;
+        given.clear();
+        memory.set(0);
     }
 
     /// The first offset whose record may lie at or above the position.

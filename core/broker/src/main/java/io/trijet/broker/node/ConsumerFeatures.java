@@ -29,8 +29,10 @@ import io.trijet.broker.pop.PopParts;
 import io.trijet.broker.pull.PullHandler;
 import io.trijet.broker.retry.SendBackHandler;
 import io.trijet.broker.send.SendHandler;
+import io.trijet.environment.MemoryShare;
 import io.trijet.shard.client.ClientRegistry;
 import io.trijet.shard.client.ClusterClients;
+import io.trijet.shard.client.RegistrationMemory;
 import io.trijet.shard.client.RemoteClients;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.ArrayList;
@@ -56,7 +58,8 @@ final class ConsumerFeatures {
                 services.replication(),
                 services.storage().queues(),
                 services.state().machine(),
-                context.meter());
+                context.meter(),
+                context.memory().open(MemoryShare.CLIENTS));
         features.add(offsetHandler(services, offsets, groups, starts, stale));
         var pop = popParts(services, starts);
         var pops = new PopHandler(context, pop, groups);
@@ -87,10 +90,11 @@ final class ConsumerFeatures {
         var router = node.requests().router();
         var level = node.cluster().level();
         var memberships = node.clients().memberships();
-        var registry = new ClientRegistry(() -> ClientRegistry.Limits.of(config.limits()));
-        var far = new RemoteClients();
+        var memory = new RegistrationMemory(context.memory());
+        var registry = new ClientRegistry(() -> ClientRegistry.Limits.of(config.limits()), memory);
+        var far = new RemoteClients(memory);
         var known = new ClusterClients(registry, far);
-        var others = new RegistrationExchange(context, node.detector(), memberships, registry, far);
+        var others = new RegistrationExchange(context, node.detector(), memberships, registry, far, memory);
         var pushes = new ClientPushes(
                 context.clock(),
                 context.lane(),

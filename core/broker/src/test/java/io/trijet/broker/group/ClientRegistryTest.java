@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.environment.Connection;
+import io.trijet.environment.MemoryBudget;
 import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
@@ -16,6 +17,7 @@ import io.trijet.shard.client.Client;
 import io.trijet.shard.client.ClientRegistry;
 import io.trijet.shard.client.ClientRegistry.Registration.Registered;
 import io.trijet.shard.client.ClientRegistry.Registration.TooMany;
+import io.trijet.shard.client.RegistrationMemory;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -24,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 final class ClientRegistryTest {
     private final ConsumerWorld world = ConsumerWorld.single();
-    private final ClientRegistry registry = new ClientRegistry(() -> new ClientRegistry.Limits(2, 3, 2, 200_000, 120));
+    private final ClientRegistry registry = new ClientRegistry(
+            () -> new ClientRegistry.Limits(2, 3, 2, 200_000, 120), new RegistrationMemory(MemoryBudget.standard()));
     private final Connection first = world.connect();
     private final Connection second = world.connect();
 

@@ -4,10 +4,15 @@ package io.trijet.broker.pop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PopMemoryTest {
     private static final int BODY_BYTES = 256 << 10;
@@ -16,8 +21,30 @@ final class PopMemoryTest {
 
     private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
 
+    private final MemoryBudget memory =
+            world.leader().broker().parts().environment().memory();
+
     @Test
-    void pops_above_the_bound_read_their_messages_only_after_earlier_ones_are_answered() {
+    void waiting_pops_are_counted_until_they_are_sent_on_to_the_next_leader() {
+        world.createTopic("T", 1);
+        var consumer = new PoppingClient(world, "g");
+        consumer.popBodies("T");
+        var pops = IntStream.range(0, 2 * WaitingPops.MAX_SENT_ON + 1)
+                .mapToObj(_ -> consumer.post(consumer.request("T").add("pollTime", 20_000)))
+                .toList();
+        world.settle();
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isGreaterThan(500L * pops.size());
+        var next = world.node(world.node(0).leads() ? 1 : 0);
+        world.leader().broker().transfer(ConsumerWorld.SHARD, next.machine.id(), _ -> {});
+        world.world.runFor(4 * ConsumerWorld.SECOND);
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
+        for (int pop : pops)
+            assertThat(consumer.line().answer(pop).orElseThrow().code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pops_above_the_bound_read_their_messages_only_after_earlier_ones_are_answered(boolean isShareFull) {
         world.createTopic("T", 1);
         int count = 2 * AT_ONCE + 1;
         for (int i = 0; i <= count; i++) world.send("T", 0, "x".repeat(BODY_BYTES));
@@ -25,6 +52,8 @@ final class PopMemoryTest {
         world.heartbeat(world.leader(), consumer.line(), "c1", "g", "T", "*");
         assertThat(consumer.popBodies("T")).hasSize(1);
 
+        var producers = memory.open(MemoryShare.REQUESTS);
+        if (isShareFull) producers.set(memory.limitBytes(MemoryShare.REQUESTS));
         var pops = IntStream.range(0, count)
                 .mapToObj(_ -> consumer.post(consumer.request("T")))
                 .toList();
@@ -40,7 +69,9 @@ final class PopMemoryTest {
                 },
                 5 * ConsumerWorld.SECOND);
 
-        assertThat(maxHeld[0]).isEqualTo(AT_ONCE);
+        assertThat(maxHeld[0]).isEqualTo(isShareFull ? PopMemory.ASSURED_BYTES / BODY_BYTES : AT_ONCE);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
         for (int pop : pops)
             assertThat(ConsumerWorld.messages(consumer.line().answer(pop).orElseThrow()))
                     .hasSize(1);

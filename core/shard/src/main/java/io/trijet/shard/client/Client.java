@@ -29,9 +29,10 @@ public record Client(
     private static final int BYTES_OF_A_RECORD = 100;
     private static final int BYTES_OF_AN_ENTRY = 50;
 
+    /// Takes over the collections, so that registrations can share them.
     public Client {
-        producerGroups = Collections.unmodifiableSortedSet(new TreeSet<>(producerGroups));
-        memberships = Collections.unmodifiableSortedMap(new TreeMap<>(memberships));
+        producerGroups = Collections.unmodifiableSortedSet(producerGroups);
+        memberships = Collections.unmodifiableSortedMap(memberships);
     }
 
     /// What a heartbeat says. Subscriptions are sorted, so that two heartbeats that say the same are equal.
@@ -65,7 +66,7 @@ public record Client(
         return new Client(id, address, language, version, producerGroups, others, signer);
     }
 
-    /// About what it takes in memory.
+    /// What it counts toward `max-registered-bytes`: its memory if it shared nothing.
     long roughBytes() {
         long bytes = BYTES_OF_A_RECORD
                 + bytes(id)
@@ -87,6 +88,10 @@ public record Client(
     /// Two bytes a character at worst, and what leads to it.
     private static long bytes(String text) {
         return BYTES_OF_AN_ENTRY + 2L * text.length();
+    }
+
+    Client withGroups(SortedSet<String> producers, SortedMap<String, ConsumerRegistration> consumers) {
+        return new Client(id, address, language, version, producers, consumers, signer);
     }
 
     boolean isIdle() {

@@ -70,6 +70,7 @@ public final class ClientRegistry {
     }
 
     private final Supplier<Limits> limits;
+    private final RegistrationMemory memory;
     private final Map<Connection, Entry> entries = new LinkedHashMap<>();
     /// The same entries, as a snapshot for later readers.
     private PersistentMap<Long, Entry> registered = PersistentMap.empty();
@@ -84,7 +85,8 @@ public final class ClientRegistry {
     /// About what all of them take.
     private long bytes;
 
-    public ClientRegistry(Supplier<Limits> limits) {
+    public ClientRegistry(Supplier<Limits> limits, RegistrationMemory memory) {
+        this.memory = memory;
         this.limits = limits;
     }
 
@@ -104,6 +106,9 @@ public final class ClientRegistry {
         if (grown > limits.get().bytes && grown > bytes)
             return new Registration.TooMany(
                     "registered clients would take " + grown + " bytes, max-registered-bytes is " + limits.get().bytes);
+        var rejection = memory.rejection(before, client);
+        if (rejection.isPresent()) return new Registration.TooMany(rejection.get());
+        client = memory.retain(client);
         var changed = replace(connection, before, client);
         var known = entries.get(connection);
         put(connection, new Entry(known == null ? count++ : known.number, client, nowNanos));
@@ -133,6 +138,7 @@ public final class ClientRegistry {
         if (producerGroup != null) client = client.withoutProducerGroup(producerGroup);
         if (consumerGroup != null) client = client.withoutMembership(consumerGroup);
         if (client.isIdle()) return closed(connection);
+        client = memory.retain(client);
         put(connection, entry.with(client));
         return replace(connection, entry.client, client);
     }
@@ -291,6 +297,7 @@ public final class ClientRegistry {
         });
         changed.forEach(wanted::remove);
         bytes += roughBytes(after) - roughBytes(before);
+        memory.release(before);
         boolean isGone = after == null || after.isIdle();
         if (!Objects.equals(before, after)) listener.accept(connection, isGone ? null : after);
         return changed;

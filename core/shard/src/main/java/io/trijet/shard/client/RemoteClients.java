@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,12 +28,22 @@ public final class RemoteClients {
     private final Map<String, Map<Place, Client>> consumers = new TreeMap<>();
     private final Map<String, Map<Place, Client>> producers = new TreeMap<>();
 
+    private final RegistrationMemory memory;
+
+    public RemoteClients(RegistrationMemory memory) {
+        this.memory = memory;
+    }
+
     /// Null for a client that is gone.
-    public SortedSet<String> put(NodeId node, String connection, @Nullable Client client) {
+    public SortedSet<String> put(NodeId node, String connection, @Nullable Client reported) {
         var ofNode = byNode.computeIfAbsent(node, _ -> new LinkedHashMap<>());
-        var before = client == null ? ofNode.remove(connection) : ofNode.put(connection, client);
+        var before = ofNode.get(connection);
         var changed = new TreeSet<String>();
-        if (client != null && client.equals(before)) return changed;
+        if (Objects.equals(reported, before)) return changed;
+        var client = reported == null ? null : memory.retain(reported);
+        memory.release(before);
+        if (client == null) ofNode.remove(connection);
+        else ofNode.put(connection, client);
         var place = new Place(node, connection);
         if (before != null) unlink(place, before, changed);
         if (client != null) link(place, client, changed);

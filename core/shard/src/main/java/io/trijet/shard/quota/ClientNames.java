@@ -4,6 +4,7 @@ package io.trijet.shard.quota;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.protocol.NameRules;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ final class ClientNames {
     }
 
     void heard(String id, Connection connection) {
+        // Its heartbeat will be rejected, and the id may be as large as a frame.
+        if (NameRules.clientIdFault(id).isPresent()) return;
         var address = connection.remote();
         var before = known.put(address, new Named(id, connection));
         if (before == null || !before.connection.equals(connection))

@@ -21,7 +21,7 @@ final class PullQuotas {
     static final long LONGEST_POP_NANOS = 2 * RateLimit.SECOND;
 
     static final long LONGEST_NANOS = RateLimit.SECOND;
-    /// What a pull takes in memory, about.
+    /// What a pull takes in memory besides its frame, about.
     private static final int BYTES = 1000;
 
     private static final List<QuotaKind> RATES = List.of(MESSAGES_OUT, BYTES_OUT);
@@ -71,7 +71,8 @@ final class PullQuotas {
             return;
         }
         long until = now + violation.get().waitNanos();
-        boolean waits = deadlineNanos - until >= 0 && held.hold(until, BYTES, outcome::judgeAgain);
+        long bytes = BYTES + request.fields().bytes() + request.body().byteSize();
+        boolean waits = deadlineNanos - until >= 0 && held.hold(until, bytes, outcome::judgeAgain);
         if (waits) violations.slowed(violation.get(), now);
         else outcome.reject(violation.get());
     }

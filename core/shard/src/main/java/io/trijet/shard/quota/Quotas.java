@@ -5,6 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
@@ -53,8 +54,8 @@ public final class Quotas {
     public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
         this.lane = lane;
         clock = environment.clock();
-        held = new ThrottleQueue(lane, clock);
         usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos());
+        held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryShare.REQUESTS));
         clients = new ClientNames(lane);
         violations = new QuotaViolations(environment.meter(), clock.nanos());
         rejections = new QuotaRejections(shards, held, violations, clock);

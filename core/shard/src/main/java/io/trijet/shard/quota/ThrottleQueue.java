@@ -3,6 +3,7 @@ package io.trijet.shard.quota;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.shard.request.PendingRequestLimit;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,10 @@ import java.util.Set;
 final class ThrottleQueue {
     static final int MAX = 10_000;
     private static final long MAX_BYTES = 16 << 20;
+    /// A task with its timer.
+    private static final long TASK_BYTES = 200;
+    /// So much may wait even if the share is used up, because quotas matter most under overload.
+    private static final long ASSURED_BYTES = 2 << 20;
 
     /// Owned by the lane.
     private static final class Held {
@@ -28,18 +33,22 @@ final class ThrottleQueue {
 
     private final Lane lane;
     private final Clock clock;
+    private final MemoryAccount memory;
     private final PendingRequestLimit room = new PendingRequestLimit("held-back", MAX, MAX_BYTES);
     private final Set<Held> held = new LinkedHashSet<>();
     private volatile boolean isClosed;
 
-    ThrottleQueue(Lane lane, Clock clock) {
+    ThrottleQueue(Lane lane, Clock clock, MemoryAccount memory) {
+        this.memory = memory;
         this.lane = lane;
         this.clock = clock;
     }
 
     /// Runs the task at this time, or once it is released. False if there is no room: then it is the caller's.
     boolean hold(long untilNanos, long bytes, Runnable task) {
-        if (isClosed || !room.take(bytes)) return false;
+        boolean fits = memory.heldBytes() + bytes <= ASSURED_BYTES || memory.hasRoom(bytes);
+        if (isClosed || !fits || !room.take(bytes)) return false;
+        memory.reserve(TASK_BYTES + bytes);
         lane.post(() -> {
             var one = new Held(task, bytes);
             held.add(one);
@@ -53,6 +62,7 @@ final class ThrottleQueue {
         if (!held.remove(one)) return;
         one.timer.cancel();
         room.give(one.bytes);
+        memory.release(TASK_BYTES + one.bytes);
         one.task.run();
     }
 

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.broker.group.RegistrationMessage.Entry;
+import io.trijet.broker.group.RegistrationMessage.Kind;
+import io.trijet.environment.Connection;
+import io.trijet.environment.NodeId;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.client.Client;
+import io.trijet.shard.client.ClientRegistry;
+import io.trijet.shard.config.NodeConfig;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Sends this node's client registrations to the other nodes: changes to all, and the full state to one that asks.
+///
+/// Owned by the first shard's lane. One step encodes one message. Changes wait while a full state is being sent,
+/// because its receiver could not apply them yet.
+final class RegistrationSender {
+    /// A message ends with the client that takes it past this size.
+    private static final int PART_BYTES = 64 << 10;
+    /// A client that by itself exceeds the limit for a JSON text is not propagated.
+    private static final int MAX_ENTRY_BYTES = 3 << 20;
+
+    private final ShardContext context;
+    private final ClientRegistry registry;
+    private final Set<NodeId> peers;
+    private final long boot;
+    /// Clients of version 5 may share an address: each has a number, too.
+    private final Map<Connection, String> names = new LinkedHashMap<>();
+
+    private final SequencedMap<String, Optional<Client>> changes = new LinkedHashMap<>();
+    /// The nodes that wait for the full state. The first is getting it while `unsent` is not empty.
+    private final SequencedSet<NodeId> askers = new LinkedHashSet<>();
+
+    private final SequencedMap<String, Optional<Client>> unsent = new LinkedHashMap<>();
+    private int nextPart;
+    private long sequence;
+    private long named;
+    private boolean isStepDue;
+
+    /// `peers` is a view of the other nodes.
+    RegistrationSender(ShardContext context, ClientRegistry registry, Set<NodeId> peers) {
+        this.context = context;
+        this.registry = registry;
+        this.peers = peers;
+        boot = context.environment().randomness().nextLong();
+    }
+
+    /// Sends a message without clients.
+    void send(NodeId to, Kind kind) {
+        send(to, RegistrationMessage.of(kind, boot, sequence).encode());
+    }
+
+    void changed(Connection connection, @Nullable Client client) {
+        changes.put(nameOf(connection), Optional.ofNullable(client));
+        if (client == null) names.remove(connection);
+        stepAtEndOfPass();
+    }
+
+    void sendAll(NodeId to) {
+        askers.add(to);
+        stepAtEndOfPass();
+    }
+
+    private String nameOf(Connection connection) {
+        return names.computeIfAbsent(connection, _ -> connection.remote() + "/" + named++);
+    }
+
+    private void stepAtEndOfPass() {
+        if (!isStepDue) context.lane().defer(this::step);
+        isStepDue = true;
+    }
+
+    private void step() {
+        if (!unsent.isEmpty()) sendPart();
+        else {
+            if (!changes.isEmpty()) sendChanges();
+            if (!askers.isEmpty()) beginFullState();
+        }
+        isStepDue = !changes.isEmpty() || !askers.isEmpty();
+        if (isStepDue) context.lane().yieldThen(this::step);
+    }
+
+    private void sendChanges() {
+        var message = new RegistrationMessage(Kind.CHANGE, boot, ++sequence, 0, 1, takePart(changes)).encode();
+        for (var peer : peers) send(peer, message);
+    }
+
+    /// It may include changes that are yet to be sent: applying one twice does no harm.
+    private void beginFullState() {
+        names.forEach((connection, name) -> unsent.put(name, Optional.ofNullable(registry.client(connection))));
+        nextPart = 0;
+        sendPart();
+    }
+
+    /// Receivers of all versions use the number of parts only to recognize the last one.
+    private void sendPart() {
+        var entries = takePart(unsent);
+        int part = nextPart++;
+        int partCount = unsent.isEmpty() ? nextPart : nextPart + 1;
+        send(askers.getFirst(), new RegistrationMessage(Kind.WHOLE, boot, sequence, part, partCount, entries).encode());
+        if (unsent.isEmpty()) askers.removeFirst();
+    }
+
+    private List<Entry> takePart(SequencedMap<String, Optional<Client>> from) {
+        var part = new ArrayList<Entry>();
+        for (int bytes = 0; bytes < PART_BYTES && !from.isEmpty(); ) {
+            var next = from.pollFirstEntry();
+            var entry = new Entry(next.getKey(), next.getValue());
+            int size = RegistrationMessage.size(entry);
+            if (size > MAX_ENTRY_BYTES) context.meter().add(BrokerMetric.CLIENTS_NOT_TOLD, 1);
+            else part.add(entry);
+            bytes += size;
+        }
+        return part;
+    }
+
+    private void send(NodeId to, MemorySegment message) {
+        context.environment().network().send(to, NodeConfig.CLIENTS_CHANNEL, message, MemorySegment.NULL);
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pull;
+
+import static io.trijet.broker.ConsumerWorld.MILLI;
+import static io.trijet.broker.ConsumerWorld.SECOND;
+import static io.trijet.broker.ConsumerWorld.bodies;
+import static io.trijet.broker.ConsumerWorld.number;
+import static io.trijet.broker.ConsumerWorld.pull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ClientLine;
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.replication.Leadership;
+import io.trijet.replication.ReplicationMode;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The limits of one pull, and the memory of waiting ones.
+final class PullLimitsTest {
+    private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+    private final ConsumerWorld.Node leader = world.leader();
+    private final Leadership leadership = leadership();
+    private final MemoryBudget memory = leader.broker().parts().environment().memory();
+    private final ClientLine consumer = world.connect();
+
+    @BeforeEach
+    void subscribe() {
+        world.createTopic("T", 1);
+        world.heartbeat(leader, consumer, "c1", "g", "T", "*");
+    }
+
+    @AfterEach
+    void there_was_no_election() {
+        assertThat(leadership()).isEqualTo(leadership);
+    }
+
+    private Leadership leadership() {
+        return leader.broker().view().shards().getFirst().replication().leadership();
+    }
+
+    private Frame pullAll(long queueOffset, String tags) {
+        var fields = Fields.builder()
+                .addAll(pull("g", "T", 0, queueOffset, 4, 0, tags, 1))
+                .add("maxMsgNums", 1000)
+                .add("maxMsgBytes", Integer.MAX_VALUE);
+        return world.ask(leader, consumer, RequestCode.PULL_MESSAGE, fields.build());
+    }
+
+    private void sendBatch(int count) {
+        world.sendBatch(
+                "T", 0, IntStream.range(0, count).mapToObj(Integer::toString).toArray(String[]::new));
+    }
+
+    @Test
+    @Tag("limit:max-pull-messages")
+    void a_pull_returns_32_messages_and_the_next_one_the_rest() {
+        sendBatch(33);
+        var first = pullAll(0, "*");
+        assertThat(bodies(first)).hasSize(32);
+        assertThat(bodies(pullAll(number(first, "nextBeginOffset"), "*"))).containsExactly("32");
+    }
+
+    @Test
+    @Tag("limit:max-pull-bytes")
+    void a_pull_returns_256_kibibytes_or_one_larger_message() {
+        world.send("T", 0, "x");
+        int overhead = (int) pullAll(0, "*").body().byteSize() - 1;
+        for (int bytes : new int[] {131_072, 131_072, 131_073, 262_145})
+            world.send("T", 0, "x".repeat(bytes - overhead));
+        assertThat(LongStream.rangeClosed(1, 4)
+                        .map(at -> pullAll(at, "*").body().byteSize()))
+                .containsExactly(262_144L, 131_072L, 131_073L, 262_145L);
+    }
+
+    @Test
+    @Tag("limit:max-pull-scanned")
+    void a_pull_scans_16384_messages_and_the_next_one_continues_there() {
+        for (int i = 0; i < 8; i++) sendBatch(2048);
+        world.send("T", 0, "wanted", "TAGS\u0001a\u0002");
+        world.settle();
+        assertThat(bodies(pullAll(1, "a"))).containsExactly("wanted");
+        var cut = pullAll(0, "a");
+        assertThat(cut.code()).isEqualTo(ResponseCode.PULL_RETRY_IMMEDIATELY);
+        assertThat(number(cut, "nextBeginOffset")).isEqualTo(16_384);
+        assertThat(bodies(pullAll(16_384, "a"))).containsExactly("wanted");
+    }
+
+    @Test
+    @Tag("limit:max-waiting-pull-bytes")
+    void with_a_large_heap_the_limit_for_bytes_is_below_the_budget() {
+        var node = world.node(world.node(0).leads() ? 1 : 0);
+        node.kill();
+        node.machine.heap(1 << 30);
+        node.start();
+        world.settle();
+        var large = Fields.builder()
+                .addAll(pull("g", "T", 0, 0, 6, 15_000, "a = '" + "x".repeat(16_000) + "'", 1))
+                .add("expressionType", "SQL92")
+                .build();
+        for (int i = 0; i < 250; i++) world.post(node, consumer, RequestCode.PULL_MESSAGE, large);
+        assertThat(world.ask(node, consumer, RequestCode.PULL_MESSAGE, large).remark())
+                .contains("max-waiting-pull-bytes = 134217728");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"message", "timeout", "close"})
+    void a_waiting_pull_is_counted_until_it_ends(String end) {
+        world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0, 2, 3000, null, 1));
+        world.world.runFor(MILLI);
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isPositive();
+        switch (end) {
+            case "message" -> world.send("T", 0, "hello");
+            case "close" -> consumer.hangUp();
+            default -> world.settle();
+        }
+        world.settle();
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
+    @Test
+    void at_the_budget_a_pull_cannot_wait_but_gets_the_messages_that_are_there() {
+        memory.open(MemoryShare.POLLS).set(memory.limitBytes(MemoryShare.POLLS));
+        world.send("T", 0, "hello");
+        assertThat(bodies(world.ask(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0))))
+                .containsExactly("hello");
+        var rejected = world.ask(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 1));
+        assertThat(rejected.code()).isEqualTo(ResponseCode.POLLING_FULL);
+        assertThat(rejected.remark()).contains("memory budget for polls");
+    }
+
+    @Test
+    void a_large_message_wakes_few_pulls_in_one_step() {
+        var pulls = IntStream.range(0, 20)
+                .map(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0)))
+                .toArray();
+        world.settle();
+        leader.machine.disk().readTakes(10 * MILLI);
+        world.postSend(leader, world.connect(), "T", 0, "x".repeat(512 << 10), "");
+        world.world.runUntil(() -> consumer.answer(pulls[0]).isPresent(), SECOND);
+        assertThat(consumer.answer(pulls[19])).isEmpty();
+        world.settle();
+        for (int pull : pulls)
+            assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(1);
+    }
+}
