@@ -37,6 +37,7 @@ final class RawGrpcClient implements AutoCloseable {
 
     private final Socket socket;
     private final Map<Integer, Call> calls = new LinkedHashMap<>();
+    private String clientId;
     private int nextStream = 1;
     private int window = DEFAULT_WINDOW_BYTES;
     private volatile boolean answersPings = true;
@@ -60,6 +61,7 @@ final class RawGrpcClient implements AutoCloseable {
     /// For a connected socket with TLS or other options.
     RawGrpcClient(Socket socket) throws IOException {
         this.socket = socket;
+        clientId = "raw@" + socket.getLocalPort();
         socket.setTcpNoDelay(true);
         socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
         acceptPerCall(Integer.MAX_VALUE);
@@ -74,6 +76,11 @@ final class RawGrpcClient implements AutoCloseable {
                 0,
                 0,
                 ByteBuffer.allocate(6).putShort(0, INITIAL_WINDOW_SIZE).putInt(2, bytes));
+    }
+
+    /// Sets the client id of the following calls.
+    synchronized void callAs(String id) {
+        clientId = id;
     }
 
     void ignorePings() {
@@ -109,7 +116,7 @@ final class RawGrpcClient implements AutoCloseable {
             {":path", "/apache.rocketmq.v2.MessagingService/" + method},
             {"content-type", "application/grpc"},
             {"grpc-timeout", "10M"},
-            {"x-mq-client-id", "raw@" + socket.getLocalPort()}
+            {"x-mq-client-id", clientId}
         };
         var block = ByteBuffer.allocate(256);
         for (var header : all) {
