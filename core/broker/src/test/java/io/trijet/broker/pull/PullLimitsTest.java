@@ -87,7 +87,7 @@ final class PullLimitsTest {
     @Test
     @Tag("limit:max-pull-scanned")
     void a_pull_scans_16384_messages_and_the_next_one_continues_there() {
-        for (int i = 0; i < 8; i++) sendBatch(2048);
+        for (int i = 0; i < 16; i++) sendBatch(1024);
         world.send("T", 0, "wanted", "TAGS\u0001a\u0002");
         world.settle();
         assertThat(bodies(pullAll(1, "a"))).containsExactly("wanted");
@@ -146,7 +146,7 @@ final class PullLimitsTest {
                 .map(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0)))
                 .toArray();
         world.settle();
-        leader.machine.disk().readTakes(10 * MILLI);
+        leader.machine.disk().readTakes(MILLI / 500);
         world.postSend(leader, world.connect(), "T", 0, "x".repeat(512 << 10), "");
         world.world.runUntil(() -> consumer.answer(pulls[0]).isPresent(), SECOND);
         assertThat(consumer.answer(pulls[19])).isEmpty();

@@ -38,11 +38,6 @@ public final class SessionLane {
         lane.post(() -> run(task));
     }
 
-    /// Continues work that belongs to no call after the lane's other work.
-    public void yieldThen(Runnable task) {
-        lane.yieldThen(() -> run(task));
-    }
-
     public void after(long delayNanos, Runnable task) {
         lane.at(nanos() + delayNanos, () -> run(task));
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
 record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
     private static final int ALL_QUEUES = -1;
-    /// The call, its parsed request, and what connects it with its pop or its `TopicWatch`.
-    private static final int FIXED_BYTES = 900;
+    /// The call, its stream, its parsed request, and what connects it with its pop or its `TopicWatch`.
+    private static final int FIXED_BYTES = 1700;
 
     String group() {
         return request.getGroup().getName();
@@ -32,7 +32,7 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
         return request.getAttemptId();
     }
 
-    /// Approximate memory use. The shard counts its pop, and the transport its stream.
+    /// Approximate memory use. The shard counts its pop.
     long roughBytes() {
         return FIXED_BYTES
                 + call.caller().roughBytes()
