@@ -4,6 +4,7 @@ package io.trijet.broker.group;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryAccount;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Push;
@@ -28,9 +29,13 @@ import java.util.function.Consumer;
 public final class ClientPushes {
     /// Maximum number of requests that wait for an answer.
     static final int MAX_WAITING = 10_000;
+    /// The request that causes a push, without the bytes that the push repeats.
+    private static final int REQUEST_BYTES = 1000;
+    /// So much may wait even if producers have used up the share.
+    private static final int ASSURED_BYTES = 1 << 20;
 
     static final Response BUSY = Response.reject(
-            ResponseCode.SYSTEM_BUSY, MAX_WAITING + " requests to clients are waiting for responses; try again");
+            ResponseCode.SYSTEM_BUSY, "too many requests to clients are waiting for responses; try again");
     static final Response LATE =
             Response.reject(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
 
@@ -53,16 +58,20 @@ public final class ClientPushes {
         }
     }
 
-    private record PendingPush(Connection connection, Lane.Timer timer, Consumer<Optional<Response>> whenKnown) {}
+    private record PendingPush(
+            Connection connection, Lane.Timer timer, long bytes, Consumer<Optional<Response>> whenKnown) {}
 
     private final Clock clock;
     private final Lane lane;
     private final ClientRegistry registry;
     private final PushPermissions permissions;
+    private final MemoryAccount memory;
     private final Map<Integer, PendingPush> waiting = new HashMap<>();
     private int lastOpaque;
 
-    public ClientPushes(Clock clock, Lane lane, ClientRegistry registry, PushPermissions permissions) {
+    public ClientPushes(
+            Clock clock, Lane lane, ClientRegistry registry, PushPermissions permissions, MemoryAccount memory) {
+        this.memory = memory;
         this.clock = clock;
         this.lane = lane;
         this.registry = registry;
@@ -115,11 +124,17 @@ public final class ClientPushes {
         }
         if (waiting.size() >= MAX_WAITING) return false;
         int opaque = ++lastOpaque;
+        var frame = FrameCodec.encodePush(push, opaque);
+        long bytes = REQUEST_BYTES + frame.byteSize();
+        if (memory.heldBytes() >= ASSURED_BYTES && !memory.hasRoom(bytes)) return false;
+        memory.reserve(bytes);
         var timer = lane.at(clock.nanos() + timeoutNanos, () -> {
-            if (waiting.remove(opaque) != null) whenKnown.accept(Optional.empty());
+            if (waiting.remove(opaque) == null) return;
+            memory.release(bytes);
+            whenKnown.accept(Optional.empty());
         });
-        waiting.put(opaque, new PendingPush(connection, timer, whenKnown));
-        connection.push(FrameCodec.encodePush(push, opaque));
+        waiting.put(opaque, new PendingPush(connection, timer, bytes, whenKnown));
+        connection.push(frame);
         return true;
     }
 
@@ -129,6 +144,7 @@ public final class ClientPushes {
         if (query == null || !query.connection.equals(connection)) return;
         waiting.remove(answer.opaque());
         query.timer.cancel();
+        memory.release(query.bytes);
         query.whenKnown.accept(Optional.of(Response.of(answer)));
     }
 }

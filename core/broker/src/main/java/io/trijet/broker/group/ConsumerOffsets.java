@@ -2,6 +2,8 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
@@ -33,6 +35,8 @@ import java.util.function.Supplier;
 public final class ConsumerOffsets {
     /// What a leaderless follower remembers at most; consumers commit again every 5 s.
     static final int MAX_REMEMBERED = 100_000;
+    /// A remembered offset without its names.
+    private static final int OFFSET_BYTES = 170;
 
     /// Parts of the shard that offsets are read from and committed with.
     public record Parts(
@@ -50,9 +54,11 @@ public final class ConsumerOffsets {
     private final boolean electsLeaders;
     private final Map<OffsetKey, Long> remembered = new LinkedHashMap<>();
     private final ProgressForwarder forwarder;
+    private final MemoryAccount memory;
 
     public ConsumerOffsets(ShardContext context, Parts parts) {
         machine = parts.machine;
+        memory = context.memory().open(MemoryShare.CLIENTS);
         replication = parts.replication;
         appender = parts.appender;
         waiting = parts.pending;
@@ -66,9 +72,18 @@ public final class ConsumerOffsets {
         var fault = machine.fault(group, List.of(queue));
         if (fault.isPresent() || machine.commitOffset(group, queue, queueOffset)) return fault;
         var key = new OffsetKey(group, queue);
-        boolean hasRoom = remembered.size() < MAX_REMEMBERED || remembered.containsKey(key);
-        if (answersWithoutLeader() && hasRoom) remembered.put(key, queueOffset);
+        if (answersWithoutLeader()) remember(key, queueOffset);
         return Optional.empty();
+    }
+
+    private void remember(OffsetKey key, long queueOffset) {
+        if (!remembered.containsKey(key)) {
+            int bytes =
+                    OFFSET_BYTES + key.group().length() + key.queue().topic().length();
+            if (remembered.size() >= MAX_REMEMBERED || !memory.hasRoom(bytes)) return;
+            memory.reserve(bytes);
+        }
+        remembered.put(key, queueOffset);
     }
 
     /// The same, for an offset that a follower received while there was no leader: the consumer may have advanced
@@ -135,19 +150,24 @@ public final class ConsumerOffsets {
         switch (leadership) {
             case Leadership.Leading _ -> {
                 remembered.forEach(this::takeOver);
-                remembered.clear();
+                forgetAll();
             }
             case Leadership.Following following -> {
                 if (following.leader().isEmpty()) return;
                 forwarder.begin(following.term(), remembered);
-                remembered.clear();
+                forgetAll();
             }
         }
     }
 
+    private void forgetAll() {
+        remembered.clear();
+        memory.set(0);
+    }
+
     void rebuilt() {
         forwarder.end();
-        remembered.clear();
+        forgetAll();
     }
 
     /// What the log says may be further: its end was not known to be safe when consumers asked here.

@@ -99,7 +99,8 @@ final class ConsumerFeatures {
                 context.clock(),
                 context.lane(),
                 registry,
-                new PushPermissions(node.cluster().access()));
+                new PushPermissions(node.cluster().access()),
+                context.memory().open(MemoryShare.REQUESTS));
         return List.of(
                 others,
                 new HeartbeatHandler(

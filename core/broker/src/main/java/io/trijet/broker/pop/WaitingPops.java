@@ -165,8 +165,10 @@ final class WaitingPops {
             var pop = pops.remove();
             memory.release(pop.roughBytes());
             var exchange = pop.exchange();
-// The leader takes it for newly admitted.
-parts.access().revoked(pop.access(), exchange.request()).ifPresentOrElse(exchange::answer, exchange::askAgain);
+            // The leader takes it for newly admitted.
+            parts.access()
+                    .revoked(pop.access(), exchange.request())
+                    .ifPresentOrElse(exchange::answer, exchange::askAgain);
         }
         if (!pops.isEmpty()) context.lane().yieldThen(() -> sendOn(pops));
     }

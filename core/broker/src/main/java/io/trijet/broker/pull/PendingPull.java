@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// One pull request from its arrival to its response. Owned by the shard's lane.
 final class PendingPull {
     /// What it holds besides its own subscription, its filter and its header fields.
-    private static final int FIXED_BYTES = 296;
+    private static final int FIXED_BYTES = 304;
 
     private static final int TEXT_BYTES = 40;
 

@@ -17,6 +17,7 @@ import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.PropertyNames;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
@@ -130,6 +131,39 @@ final class RegistrationLimitsTest {
                     RequestCode.UNREGISTER_CLIENT,
                     Fields.of("clientID", line.remote().toString(), "consumerGroup", group));
         assertThat(usedBytes(leader)).isEqualTo(others.heldBytes());
+    }
+
+    @Test
+    void replies_that_their_requester_does_not_confirm_wait_within_the_budget() {
+        register(line, 1, 1, 1);
+        var producers = memory(leader).open(MemoryShare.REQUESTS);
+        producers.set(memory(leader).limitBytes(MemoryShare.REQUESTS));
+        var to = PropertyNames.REPLY_TO_CLIENT + "\u0001" + line.remote() + "\u0002";
+        var fields = Fields.of(
+                "a",
+                "p",
+                "b",
+                "trijet_REPLY_TOPIC",
+                "c",
+                "TBW102",
+                "d",
+                "1",
+                "e",
+                "0",
+                "f",
+                "0",
+                "g",
+                "1",
+                "h",
+                "0",
+                "i",
+                to);
+        var body = ConsumerWorld.bytes("x".repeat(1 << 20));
+        var replier = world.connect();
+        world.post(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, fields, body);
+        assertBusy(world.ask(leader, replier, RequestCode.SEND_REPLY_MESSAGE_V2, fields, body), "requests to clients");
+        world.world.runFor(4 * ConsumerWorld.SECOND);
+        assertThat(memory(leader).usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }
 
     @Test

@@ -7,11 +7,11 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.session.call.SessionLane;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
 /// Completes the responses that have compressed bodies, one response at a time and in steps. A stored byte can inflate
 /// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
 /// lane.
-import java.util.concurrent.TimeUnit;
-
 final class DecompressionQueue {
     /// So many responses may wait even if producers have used up the share.
     private static final int ASSURED_COUNT = 4;

@@ -9,13 +9,13 @@ import io.trijet.protocol.Result;
 import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.SessionLane;
-/// Submits the renewals and releases of one shard's messages in order, a limited number at a time. All messages of all
-/// consumers can be due in the same second, and a request takes several times the memory of a held message. Owned by
-/// the session lane.
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+/// Submits the renewals and releases of one shard's messages in order, a limited number at a time. All messages of all
+/// consumers can be due in the same second, and a request takes several times the memory of a held message. Owned by
+/// the session lane.
 final class InvisibleTimeChanges {
     static final int MAX_IN_FLIGHT = 512;
     /// A change fails if it has waited so long, which is before its message is due again.

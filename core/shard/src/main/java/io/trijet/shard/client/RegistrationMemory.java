@@ -4,12 +4,6 @@ package io.trijet.shard.client;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
-/// Counts the registrations of this node and of the others in the memory budget, and lets equal ones share their groups
-/// and subscriptions. A remoting client registers once per broker name and node, which is nine times in a default
-/// cluster. Owned by the first shard's lane.
-///
-/// Every node holds all registrations of the cluster, so what one node admits fits the others if their heaps and loads
-/// are alike. Otherwise registrations may exceed the share, up to a quarter of the heap.
 import io.trijet.protocol.body.ConsumerRegistration;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +12,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
+/// Counts the registrations of this node and of the others in the memory budget, and lets equal ones share their groups
+/// and subscriptions. A remoting client registers once per broker name and node, which is nine times in a default
+/// cluster. Owned by the first shard's lane.
+///
+/// Every node holds all registrations of the cluster, so what one node admits fits the others if their heaps and loads
+/// are alike. Otherwise registrations may exceed the share, up to a quarter of the heap.
 public final class RegistrationMemory {
     /// A client with its address and its entries in the tables.
     private static final int REGISTRATION_BYTES = 400;

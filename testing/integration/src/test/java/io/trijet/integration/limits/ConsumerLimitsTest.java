@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import apache.rocketmq.v2.ClientType;
 import apache.rocketmq.v2.Code;
 import apache.rocketmq.v2.HeartbeatRequest;
-import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Resource;
 import apache.rocketmq.v2.Status;
 import io.trijet.harness.cluster.NodePlan;
@@ -161,7 +160,6 @@ final class ConsumerLimitsTest {
     void a_hundred_thousand_pulls_wait_until_one_message_wakes_them_or_they_expire(int outcome) throws Exception {
         var pull = poll(RequestCode.PULL_MESSAGE);
         var clients = new ArrayList<RawClient>();
-        H("base");
         for (int i = 0; i < 5; i++) {
             var client = connect();
             clients.add(client);
@@ -171,7 +169,6 @@ final class ConsumerLimitsTest {
             assertThat(rejected.opaque()).isEqualTo(PER_CONNECTION);
         }
         assertFull(connect().call(pull), "max-waiting-pulls = 100000");
-        H("pulls");
         if (outcome == ResponseCode.SUCCESS)
             assertThat(connect().call(RawClient.send(topic, 0, new byte[1024])).code())
                     .isZero();
@@ -188,20 +185,18 @@ final class ConsumerLimitsTest {
             client.startWriting(400, _ -> pull).get();
         }
         for (int i = 0; i < 1000; i++) assertFull(client.read(), "memory budget for polls");
-        H("tags");
         assertThat(cluster.usedBytes(leader, "polls")).isBetween(40L << 20, 47L << 20);
     }
 
     @Test
     void pops_wait_within_the_budget() throws Exception {
         connect().call(poll(RequestCode.POP_MESSAGE, "pollTime", "0"));
-        var pop = poll(RequestCode.POP_MESSAGE);
-        for (var why : List.of("per-connection", "per-connection", "memory budget for polls")) {
+        var pop = poll(RequestCode.POP_MESSAGE, "attemptId", "a".repeat(128));
+        for (var why : List.of("per-connection", "memory budget for polls")) {
             var client = connect();
             var _ = client.startWriting(PER_CONNECTION + 1, _ -> pop);
             assertFull(client.read(), why);
         }
-        H("pops");
     }
 
     @Test
@@ -241,7 +236,6 @@ final class ConsumerLimitsTest {
         }
         assertThat(calls.getLast().get().getCode()).isEqualTo(Code.TOO_MANY_REQUESTS);
         assertThat(calls.getLast().get().getMessage()).contains("max-clients = 20000");
-        H("clients");
         client.callAs("consumer-0");
         assertThat(client.call(heartbeat).get().getCode()).isEqualTo(Code.OK);
     }
@@ -259,49 +253,7 @@ final class ConsumerLimitsTest {
         } while (response.code() == ResponseCode.SUCCESS);
         assertThat(response.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(response.remark()).contains("max-registered-bytes is 33554432");
-        H("subs");
         for (var node : cluster.nodes().plan().nodes())
             TestCluster.await(node.name() + " to have them").until(() -> cluster.usedBytes(node, "clients") > 24 << 20);
     }
-
-    // TMP
-    @Test
-    void measure() throws Exception {
-        connect().call(poll(RequestCode.POP_MESSAGE, "pollTime", "0"));
-        var b = receive().bytes();
-        var r = ReceiveMessageRequest.parseFrom(b.slice(5, b.capacity() - 5)).toBuilder()
-                .setAutoRenew(true)
-                .setBatchSize(32)
-                .setAttemptId(java.util.UUID.randomUUID().toString());
-        var q = GrpcRequest.of("ReceiveMessage", r);
-        var client = connectGrpc();
-        H("base");
-        for (int i = 0; i < 10000; i++) {
-            client.call(q);
-            if (i % 1000 == 0) Thread.sleep(200);
-        }
-        Thread.sleep(1500);
-        H("recv");
-        connect().pipeline(30000, _ -> RawClient.send(topic, 0, new byte[1]));
-        Thread.sleep(1500);
-        H("held");
-    }
-
-    void H(String n) throws Exception {
-        var f = new java.io.File("/tmp/polls/h-" + topicCount + n);
-        new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/jcmd",
-                        "" + cluster.nodes().process(leader.name()).pid(),
-                        "GC.class_histogram")
-                .redirectErrorStream(true)
-                .redirectOutput(f)
-                .start()
-                .waitFor();
-        java.nio.file.Files.writeString(
-                f.toPath(),
-                "polls " + cluster.usedBytes(leader, "polls") + " clients " + cluster.usedBytes(leader, "clients")
-                        + "\n",
-                java.nio.file.StandardOpenOption.APPEND);
-    }
-    // END
 }

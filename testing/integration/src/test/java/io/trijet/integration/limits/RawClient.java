@@ -32,8 +32,6 @@ import java.util.function.IntFunction;
 /// One thread may write while another reads.
 final class RawClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = (int) TestCluster.PATIENCE.toMillis();
-    /// Where a frame with a binary header has its opaque.
-    private static final int OPAQUE_AT = FrameCodec.PREFIX_BYTES + 5;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -79,11 +77,20 @@ final class RawClient implements AutoCloseable {
                         .build());
     }
 
-    /// Encodes a request with a binary header.
+    /// Encodes a request with a binary header, unless its code is too large for that.
     static byte[] encode(Frame request, int opaque) {
-        var bytes = FrameCodec.encode(request).toArray(ValueLayout.JAVA_BYTE);
-        ByteBuffer.wrap(bytes).putInt(OPAQUE_AT, opaque);
-        return bytes;
+        var encoding = request.code() > Short.MAX_VALUE ? HeaderEncoding.JSON : request.encoding();
+        var numbered = new Frame(
+                encoding,
+                request.code(),
+                request.language(),
+                request.version(),
+                opaque,
+                request.flag(),
+                request.remark(),
+                request.fields(),
+                request.body());
+        return FrameCodec.encode(numbered).toArray(ValueLayout.JAVA_BYTE);
     }
 
     Frame call(Frame request) throws IOException {
