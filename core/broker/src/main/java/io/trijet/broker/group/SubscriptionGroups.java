@@ -74,9 +74,15 @@ public final class SubscriptionGroups {
     }
 
     private @Nullable GroupConfig find(String group, Catalog where) {
-        boolean implied = mayCreate() || group.equals(Names.TOOLS_GROUP);
         var known = where.group(group);
-        return known == null && implied ? GroupConfig.named(group) : known;
+        return known == null && isImplied(group) ? GroupConfig.named(group) : known;
+    }
+
+    /// Consuming stores the name, so it must not be too long, unless an earlier version has stored it already.
+    private boolean isImplied(String group) {
+        if (!mayCreate()) return group.equals(Names.TOOLS_GROUP);
+        return group.length() <= config.settings().protocol().groupChars()
+                || !machine.state().offsetsOf(group).isEmpty();
     }
 
     /// The group's configuration on this broker name, or else on another; the official defaults for one that is
