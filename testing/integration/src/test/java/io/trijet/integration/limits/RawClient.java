@@ -33,6 +33,10 @@ import java.util.function.IntFunction;
 final class RawClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = (int) TestCluster.PATIENCE.toMillis();
 
+    /// The header of a response to a batch has an id for each message.
+    private static final Limits RESPONSES =
+            new Limits(16 << 20, 4 << 20, 128, 4 << 20, Short.MAX_VALUE, 127, 255, 120, 65_536);
+
     private final Socket socket;
     private final DataInputStream in;
 
@@ -129,7 +133,7 @@ final class RawClient implements AutoCloseable {
             var bytes = ByteBuffer.allocate(4 + length).putInt(length).array();
             in.readFully(bytes, 4, length);
             try {
-                var frame = FrameCodec.decode(MemorySegment.ofArray(bytes), Limits.DEFAULT);
+                var frame = FrameCodec.decode(MemorySegment.ofArray(bytes), RESPONSES);
                 if (frame.isResponse()) return frame;
             } catch (MalformedFrameException e) {
                 throw new AssertionError("the node sent a malformed frame", e);
