@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Address;
-/// Clusters with the most voters and the most broker names.
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/// Clusters with the most voters and the most broker names.
 @Tag("long")
 final class ClusterSizeTest {
     private static TestCluster started(ReplicationMode mode, int nodes, List<String> brokerNames) {

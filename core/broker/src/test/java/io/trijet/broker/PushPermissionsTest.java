@@ -27,7 +27,6 @@ import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.TransactionLimits;
-/// What a node sends to clients that have not asked for it, with two teams that share their groups' names.
 import io.trijet.shard.config.UserSecrets;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// What a node sends to clients that have not asked for it, with two teams that share their groups' names.
 final class PushPermissionsTest {
     private static final Credentials ADMIN = new Credentials("admin", "first-secret");
     private static final Credentials OWNER = new Credentials("owner", "secret-of-owner");

@@ -7,10 +7,10 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.Network.Receiver;
 import io.trijet.environment.NodeId;
-/// Changes the texts that a node sends on one channel.
 import java.lang.foreign.MemorySegment;
 import java.util.function.UnaryOperator;
 
+/// Changes the texts that a node sends on one channel.
 record RewritingNetwork(Network network, String rewritten, UnaryOperator<String> change) implements Network {
     /// For `TestCluster.Node.surroundings`.
     static UnaryOperator<Environment> on(String rewritten, UnaryOperator<String> change) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
-/// Which clients the ports of both protocols serve on a node with `tls-client-auth = require`.
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// Which clients the ports of both protocols serve on a node with `tls-client-auth = require`.
 final class ClientCertificatesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final byte[] REMOTING = RemotingClient.request(

@@ -2,7 +2,6 @@
 package io.trijet.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// Consumer groups that are used without having been created.
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.protocol.Fields;
@@ -10,6 +9,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import org.junit.jupiter.api.Test;
 
+/// Consumer groups that are used without having been created.
 final class ImpliedGroupsTest {
     @Test
     void no_offset_is_stored_under_a_name_that_is_too_long_for_a_group() {

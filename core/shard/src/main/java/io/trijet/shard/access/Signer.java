@@ -2,6 +2,7 @@
 package io.trijet.shard.access;
 
 import io.trijet.shard.state.User;
+
 /// The user that signed a request, and which of its secrets it used. `secretId` is a hash of the sealed secret: it
 /// proves nothing, and only shows later whether that secret has been revoked.
 

@@ -5,11 +5,11 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-/// What a client port demands of its clients. The ports of both protocols build their TLS contexts from it.
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
+/// What a client port demands of its clients. The ports of both protocols build their TLS contexts from it.
 public record ClientPortTls(TlsMode mode, ClientAuth clientAuth) {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.zip.CRC32C;
-/// A connection to the member port of a test's node, as a node makes it that asks to join.
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
+/// A connection to the member port of a test's node, as a node makes it that asks to join.
 final class JoiningPeer implements AutoCloseable {
     private static final int MAGIC = 0x54724a74;
     private static final int VISIT = 2;

@@ -4,8 +4,6 @@ package io.trijet.integration.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.cluster.TestCluster;
-/// A batch is one record, which the leader builds without yielding. On a starved machine that can outlast the default
-/// election time-out, so this cluster has longer ones.
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -17,6 +15,8 @@ import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// A batch is one record, which the leader builds without yielding. On a starved machine that can outlast the default
+/// election time-out, so this cluster has longer ones.
 @Tag("long")
 final class LargestBatchTest {
     private static final String TOPIC = "batches";

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.cluster.TestCluster;
-/// A cluster that has had as many nodes as it can. Most of them were listed and removed without ever running.
 import io.trijet.integration.traffic.Sends;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// A cluster that has had as many nodes as it can. Most of them were listed and removed without ever running.
 @Tag("long")
 final class LifetimeNodesTest {
     @Test

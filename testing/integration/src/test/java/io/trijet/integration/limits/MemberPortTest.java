@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.relay.Flow;
 import io.trijet.harness.relay.Relays;
-/// The limits of connections between nodes. With one broker name, the connection between its followers can fail
-/// without an election.
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// The limits of connections between nodes. With one broker name, the connection between its followers can fail
+/// without an election.
 @Tag("long")
 final class MemberPortTest {
     private static final int FRAME_BYTES = 32 << 20;

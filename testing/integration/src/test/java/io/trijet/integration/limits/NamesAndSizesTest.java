@@ -7,7 +7,6 @@ import apache.rocketmq.v2.AckMessageRequest;
 import apache.rocketmq.v2.Code;
 import apache.rocketmq.v2.SendMessageRequest;
 import apache.rocketmq.v2.Status;
-import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -30,13 +29,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.shaded.com.google.protobuf.ByteString;
-/// The longest names and largest messages. Requests go to a follower, so they also cross the network between nodes.
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// The longest names and largest messages. Requests go to a follower, so they also cross the network between nodes.
 @Tag("long")
 final class NamesAndSizesTest {
     private static final int MAX_BODY = 4 << 20;
@@ -44,12 +44,8 @@ final class NamesAndSizesTest {
 
     private static DefaultCluster cluster;
 
-    private final NodePlan follower =
-            cluster.nodes().plan().others(cluster.leader()).getFirst();
-    private final RawClient client = new RawClient(follower.broker());
-    private final RawGrpcClient grpc = new RawGrpcClient(follower.grpc());
-
-    NamesAndSizesTest() throws Exception {}
+    private RawClient client;
+    private RawGrpcClient grpc;
 
     @BeforeAll
     static void start() throws Exception {
@@ -59,6 +55,13 @@ final class NamesAndSizesTest {
     @AfterAll
     static void stop() {
         cluster.close();
+    }
+
+    @BeforeEach
+    void connect() throws Exception {
+        var follower = cluster.nodes().plan().others(cluster.leader()).getFirst();
+        client = new RawClient(follower.broker());
+        grpc = new RawGrpcClient(follower.grpc());
     }
 
     @AfterEach
