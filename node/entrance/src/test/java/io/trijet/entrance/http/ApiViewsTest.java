@@ -193,12 +193,12 @@ class ApiViewsTest {
     }
 
     @Test
-    void a_page_goes_through_the_queues_once_however_many_rows_it_has() {
+    void a_page_goes_through_the_queues_at_most_once_however_many_rows_it_has() {
         ApiViews.topics(view());
         assertThat(ofFirst.passes).isOne();
 
         ApiViews.groups(view());
-        assertThat(ofFirst.passes).isEqualTo(2);
-        assertThat(ofSecond.passes).isEqualTo(2);
+        assertThat(ofFirst.passes).isOne();
+        assertThat(ofSecond.passes).isOne();
     }
 }
