@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.limits;
 
-import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -41,7 +41,7 @@ final class RawClient implements AutoCloseable {
     private final DataInputStream in;
 
     RawClient(int port) throws IOException {
-        this(new Socket(NodePlan.HOST, port));
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     /// For a connected socket with TLS or other options.

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import apache.rocketmq.v2.HeartbeatResponse;
 import apache.rocketmq.v2.Status;
-import io.trijet.harness.cluster.NodePlan;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -55,7 +55,7 @@ final class RawGrpcClient implements AutoCloseable {
     }
 
     RawGrpcClient(int port) throws IOException {
-        this(new Socket(NodePlan.HOST, port));
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     /// For a connected socket with TLS or other options.
