@@ -258,7 +258,7 @@ public final class AccessControl {
                     RequestCode.AUTH_UPDATE_ACL,
                     RequestCode.AUTH_DELETE_ACL,
                     RequestCode.CHANGE_SETTINGS,
-                    RequestCode.UPDATE_BROKER_CONFIG -> users.users().stream().anyMatch(User::isSuper);
+                    RequestCode.UPDATE_BROKER_CONFIG -> users.hasSuperUser();
             default -> false;
         };
     }

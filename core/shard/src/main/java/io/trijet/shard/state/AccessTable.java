@@ -17,21 +17,36 @@ import org.jspecify.annotations.Nullable;
 /// does not change.
 public final class AccessTable {
     static final AccessTable EMPTY =
-            new AccessTable(StateSizes.USERS.empty(), StateSizes.ACLS.empty(), StateSizes.ROLES.empty());
+            new AccessTable(StateSizes.USERS.empty(), StateSizes.ACLS.empty(), StateSizes.ROLES.empty(), 0);
 
     private final SizedMap<String, User> users;
     private final SizedMap<String, Acl> acls;
     private final SizedMap<String, RolesOfUser> roles;
+    private final int superCount;
 
-    private AccessTable(SizedMap<String, User> users, SizedMap<String, Acl> acls, SizedMap<String, RolesOfUser> roles) {
+    private AccessTable(
+            SizedMap<String, User> users,
+            SizedMap<String, Acl> acls,
+            SizedMap<String, RolesOfUser> roles,
+            int superCount) {
         this.users = users;
         this.acls = acls;
         this.roles = roles;
+        this.superCount = superCount;
     }
 
     /// Sorted by name.
     public Collection<User> users() {
         return users.values();
+    }
+
+    public boolean hasSuperUser() {
+        return superCount > 0;
+    }
+
+    private int superCountWithout(String name) {
+        var user = users.get(name);
+        return user != null && user.isSuper() ? superCount - 1 : superCount;
     }
 
     /// Those of users and roles that have policies, sorted by user.
@@ -89,7 +104,8 @@ public final class AccessTable {
     }
 
     AccessTable with(User user) {
-        return new AccessTable(users.with(user.name(), user), acls, roles);
+        return new AccessTable(
+                users.with(user.name(), user), acls, roles, superCountWithout(user.name()) + (user.isSuper() ? 1 : 0));
     }
 
     /// What is not about a secret that is rotated now changes nothing.
@@ -101,21 +117,25 @@ public final class AccessTable {
             if (user != null && rotation.isPresent())
                 changed = changed.with(user.name(), user.with(rotation.get().after(use)));
         }
-        return new AccessTable(changed, acls, roles);
+        return new AccessTable(changed, acls, roles, superCount);
     }
 
     /// A user goes with its policies and roles.
     AccessTable without(String user) {
-        return new AccessTable(users.without(user), acls.without(user), roles.without(user));
+        return new AccessTable(users.without(user), acls.without(user), roles.without(user), superCountWithout(user));
     }
 
     /// Without entries: the user has no policies any more.
     AccessTable with(Acl acl) {
-        return new AccessTable(users, acl.isEmpty() ? acls.without(acl.user()) : acls.with(acl.user(), acl), roles);
+        return new AccessTable(
+                users, acl.isEmpty() ? acls.without(acl.user()) : acls.with(acl.user(), acl), roles, superCount);
     }
 
     AccessTable with(RolesOfUser given) {
         return new AccessTable(
-                users, acls, given.roles().isEmpty() ? roles.without(given.user()) : roles.with(given.user(), given));
+                users,
+                acls,
+                given.roles().isEmpty() ? roles.without(given.user()) : roles.with(given.user(), given),
+                superCount);
     }
 }
