@@ -91,6 +91,10 @@ enum Fault {
     LOST_MAJORITY,
     /// The nodes have several event loops, and one of them at a time gets no processor while the others run.
     LOOPS,
+    /// A producer has more than a thousand sends in flight at once.
+    BURST,
+    /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
+    SMALL_HEAPS,
     /// Never drawn: two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
@@ -157,6 +161,8 @@ enum Fault {
                     EDIT_SETTINGS,
                     BACKUP,
                     SECOND_CLUSTER,
+                    BURST,
+                    SMALL_HEAPS,
                     LIGHT_LOAD -> true;
         };
     }

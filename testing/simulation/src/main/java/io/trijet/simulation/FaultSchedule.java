@@ -89,6 +89,8 @@ final class FaultSchedule extends FaultSource {
                     VERSION_5,
                     USERS,
                     LOST_MAJORITY,
+                    BURST,
+                    SMALL_HEAPS,
                     MIRROR,
                     LIGHT_LOAD -> {}
             case PROMOTE -> {

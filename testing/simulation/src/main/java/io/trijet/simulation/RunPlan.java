@@ -284,6 +284,8 @@ record RunPlan(
         if (world.random("zones").nextBoolean()) chosen.remove(Fault.ZONES);
         if (world.random("loops").nextBoolean()) chosen.remove(Fault.LOOPS);
         if (world.random("majority").nextInt(5) > 0 || !choice.with().isEmpty()) chosen.remove(Fault.LOST_MAJORITY);
+        if (world.random("burst").nextInt(4) > 0 || !choice.with().isEmpty()) chosen.remove(Fault.BURST);
+        if (world.random("heaps").nextInt(4) > 0 || !choice.with().isEmpty()) chosen.remove(Fault.SMALL_HEAPS);
         chosen.remove(Fault.LIGHT_LOAD);
         chosen.remove(Fault.MIRROR);
         if (choice.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);

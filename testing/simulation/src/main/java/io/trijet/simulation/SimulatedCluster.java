@@ -81,6 +81,7 @@ final class SimulatedCluster {
             machine.disk().readTakes(readNanosPerKib);
             if (plan.faults().contains(Fault.LOOPS))
                 machine.loops(2 + world.random("loops of " + id).nextInt(5));
+            if (plan.faults().contains(Fault.SMALL_HEAPS)) machine.heap(MemoryPressure.heapBytes(world, id));
             site.archive()
                     .ifPresent(archive ->
                             machine.archive(archive.of(String.valueOf(site.letter()), SharedArchive.grace(plan))));

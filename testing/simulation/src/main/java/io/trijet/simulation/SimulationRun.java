@@ -50,6 +50,9 @@ final class SimulationRun {
     private final EntitlementWatcher entitlement;
     private final SimulatedLoad load;
     private final SimulatedGrpcLoad version5;
+    private final BurstProducer burst;
+    private final MemoryPressure pressure;
+    private final MemoryWatcher memory;
     private final FaultInjector faults;
     private final SimulatedBackups backups;
     private final SecondCluster second;
@@ -72,6 +75,9 @@ final class SimulationRun {
         entitlement = new EntitlementWatcher(cluster);
         load = new SimulatedLoad(cluster, demands);
         version5 = new SimulatedGrpcLoad(cluster, demands, this::violated);
+        burst = new BurstProducer(cluster, demands);
+        pressure = new MemoryPressure(cluster, demands);
+        memory = new MemoryWatcher(cluster, this::violated);
         faults = new FaultInjector(
                 cluster,
                 operator,
@@ -119,6 +125,9 @@ final class SimulationRun {
     private void perform() throws IOException {
         form();
         version5.start();
+        pressure.start();
+        burst.start();
+        memory.start();
         cluster.wearOut();
         new InvariantWatcher(cluster, growth, () -> !promise().readsAreStable(), this::violated).start();
         new TwoZoneWatcher(cluster, this::violated).start();
@@ -189,6 +198,7 @@ final class SimulationRun {
                 () -> cluster.members().stream().noneMatch(SimulatedMember::isLeaving));
         if (losesMajority()) restoreVoters();
         demands.demand("a leader exists after healing", RECOVER_NANOS, cluster::isLed);
+        pressure.relieve();
         demands.demand("the upgrade is finished", RECOVER_NANOS, upgrade::isDone);
         addition.finish();
         demands.demand("the added shard is there", RECOVER_NANOS, addition::isDone);
@@ -215,12 +225,14 @@ final class SimulationRun {
 
     /// The load ends, and replicas become equal.
     private void settle() {
+        burst.finish();
         fifo.finish();
         version5.endTransactions();
         load.finish(convergence::nothingIsPending);
         version5.finish();
         // Views are up to half a second old.
         world.runFor(RunPlan.SECOND);
+        memory.checkReleased();
         // The last messages may take the place of others.
         if (plan.keeping().isTopicSized()) world.runFor(5 * RunPlan.SECOND);
         demands.demand("replicas become equal", SETTLE_NANOS, convergence::replicasAreEqual);
@@ -259,6 +271,7 @@ final class SimulationRun {
                             .filter(replicas.getLast()::lacksFirst)
                             .count());
         load.checkLogs(promise(), starts, this::violated);
+        burst.check(promise(), starts, this::violated);
         var allowance = entitlement.allowance();
         var evidence = new RunEvidence(load.history(), replicas, promise(), allowance, growth);
         violations.addAll(Checks.run(evidence));

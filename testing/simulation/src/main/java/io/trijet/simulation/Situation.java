@@ -103,6 +103,13 @@ enum Situation {
     SEND_REPEATED,
     SENT_TO_ANOTHER_THAN_THE_LEADER(In.RAFT),
     BATCH_SENT,
+    /// More than 1,024 sends of one burst were acknowledged.
+    BURST_ACKNOWLEDGED,
+    VERSION_5_BURST_SENT(In.RAFT),
+    /// A process rejected work because this share of its memory budget was used up.
+    STATE_SHARE_FULL,
+    REQUESTS_SHARE_FULL,
+    POLLS_SHARE_FULL,
     /// Messages of a topic that is kept had to make room for others.
     TOPIC_TOO_LARGE,
     /// An operator changed the retention while the cluster ran.

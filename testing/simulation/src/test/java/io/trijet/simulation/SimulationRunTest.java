@@ -47,7 +47,10 @@ final class SimulationRunTest {
     @ValueSource(longs = {409_962, 509_115, 720_139})
     void seeds_that_once_failed_pass(long seed) {
         var choice = RunOptions.of(Optional.of(ReplicationMode.RAFT), Main.FAULT_SECONDS * RunPlan.SECOND);
-        assertThat(SimulationRun.of(seed, choice.without(Fault.LEAVE)).violations())
+        assertThat(SimulationRun.of(
+                                seed,
+                                choice.without(Fault.LEAVE).without(Fault.BURST).without(Fault.SMALL_HEAPS))
+                        .violations())
                 .isEmpty();
     }
 
@@ -55,7 +58,9 @@ final class SimulationRunTest {
     @Test
     void a_leader_that_returns_does_not_copy_a_waiting_message_again() {
         var choice = RunOptions.of(Optional.of(ReplicationMode.RAFT), Main.FAULT_SECONDS * RunPlan.SECOND);
-        assertThat(SimulationRun.of(1, choice).violations()).isEmpty();
+        assertThat(SimulationRun.of(1, choice.without(Fault.BURST).without(Fault.SMALL_HEAPS))
+                        .violations())
+                .isEmpty();
     }
 
     @Test

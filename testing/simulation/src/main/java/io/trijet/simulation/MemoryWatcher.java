@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.MemoryShare;
+import io.trijet.simulation.checker.Violation;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Checks each process's memory budget: no share is ever negative, replicated state stays near its limit, and nothing
+/// remains reserved for requests and polls after the load.
+final class MemoryWatcher {
+    private static final long LOOK_NANOS = 10 * RunPlan.MILLI;
+    /// Longer than any long poll.
+    private static final long RELEASE_NANOS = 60 * RunPlan.SECOND;
+    /// Several leaders admit state at once, and redeliveries go on at the budget.
+    private static final int MAX_STATE_PERCENT = 125;
+    private static final Map<MemoryShare, Situation> WHEN_FULL = Map.of(
+            MemoryShare.STATE, Situation.STATE_SHARE_FULL,
+            MemoryShare.REQUESTS, Situation.REQUESTS_SHARE_FULL,
+            MemoryShare.POLLS, Situation.POLLS_SHARE_FULL);
+
+    private final SimulatedCluster cluster;
+    private final Consumer<Violation> violated;
+    /// Leaders do not know the heap of a node that joins later, or that has an earlier version.
+    private final boolean areHeapsKnown;
+    private long nextLookNanos;
+
+    MemoryWatcher(SimulatedCluster cluster, Consumer<Violation> violated) {
+        this.cluster = cluster;
+        this.violated = violated;
+        areHeapsKnown = Collections.disjoint(cluster.plan().faults(), Set.of(Fault.CHANGE_VOTERS, Fault.UPGRADE));
+    }
+
+    /// Adds no events to the run.
+    void start() {
+        cluster.world().invariant(() -> {
+            if (cluster.world().nanos() < nextLookNanos) return;
+            nextLookNanos = cluster.world().nanos() + LOOK_NANOS;
+            for (var member : cluster.members()) if (member.machine().isUp()) look(member);
+        });
+    }
+
+    private void look(SimulatedMember member) {
+        var budget = member.machine().environment().memory();
+        for (var share : MemoryShare.values()) {
+            if (budget.usedBytes(share) < 0) report("no share of memory is negative", member, share);
+            var full = budget.rejectionCount(share) > 0 ? WHEN_FULL.get(share) : null;
+            if (full != null && cluster.situations().times(full) == 0)
+                cluster.situations().met(full);
+        }
+        long maxBytes = budget.limitBytes(MemoryShare.STATE) / 100 * MAX_STATE_PERCENT;
+        if (areHeapsKnown && budget.usedBytes(MemoryShare.STATE) > maxBytes)
+            report("state fits every replica", member, MemoryShare.STATE);
+    }
+
+    /// After the load. Nodes also send requests of their own, so each share need only be empty for a moment.
+    void checkReleased() {
+        for (var member : cluster.members())
+            for (var share : List.of(MemoryShare.REQUESTS, MemoryShare.POLLS))
+                if (!cluster.world().runUntil(() -> usedBytes(member, share) == 0, RELEASE_NANOS))
+                    report("memory is released after the load", member, share);
+    }
+
+    private static long usedBytes(SimulatedMember member, MemoryShare share) {
+        return member.machine().isUp() ? member.machine().environment().memory().usedBytes(share) : 0;
+    }
+
+    private void report(String check, SimulatedMember member, MemoryShare share) {
+        violated.accept(new Violation(
+                check,
+                member.id() + " holds " + usedBytes(member, share) + " bytes for " + share.label() + " at "
+                        + cluster.world().nanos() + " ns"));
+    }
+}
