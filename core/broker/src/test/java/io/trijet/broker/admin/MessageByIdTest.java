@@ -57,6 +57,20 @@ final class MessageByIdTest {
         assertThat(follower.count(BrokerMetric.REQUESTS_FORWARDED)).isZero();
     }
 
+    /// In virtual time, where each KiB that is read takes a millisecond.
+    @Test
+    void the_log_behind_a_message_is_not_read_with_it() {
+        long physicalOffset = send();
+        for (int i = 0; i < 5; i++) world.send("T", 0, "x".repeat(40_000), "");
+        world.world.runFor(ConsumerWorld.SECOND);
+        follower.machine.disk().readTakes(ConsumerWorld.MILLI);
+        long before = follower.machine.clock().nanos();
+
+        assertThat(ConsumerWorld.bodies(view(physicalOffset))).containsExactly("new");
+
+        assertThat(follower.machine.clock().nanos() - before).isLessThan(100 * ConsumerWorld.MILLI);
+    }
+
     @Test
     void one_beyond_the_leaders_log_does_not_exist() {
         assertThat(view(send() + (1 << 20)).code()).isEqualTo(ResponseCode.SYSTEM_ERROR);

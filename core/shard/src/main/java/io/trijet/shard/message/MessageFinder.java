@@ -167,7 +167,9 @@ public final class MessageFinder {
     /// Unchecked bytes: whatever they say must be confirmed.
     private Optional<Claim> claimAt(long position, long physicalOffset) {
         int max = (int) Math.min(maxMessageBytes, replication.safeEnd() - position);
-        try (var view = log.peek(position, max)) {
+        int size = claimedBytes(position);
+        if (size <= 0 || size > max) return Optional.empty();
+        try (var view = log.peek(position, size)) {
             var bytes = view.bytes();
             MessageCodec.check(bytes, 0);
             if (MessageCodec.physicalOffset(bytes, 0) != physicalOffset) return Optional.empty();
@@ -175,6 +177,13 @@ public final class MessageFinder {
             return Optional.of(new Claim(queue, MessageCodec.queueOffset(bytes, 0)));
         } catch (MalformedMessageException _) {
             return Optional.empty();
+        }
+    }
+
+    /// Read first, because a peek copies all that it is asked for.
+    private int claimedBytes(long position) {
+        try (var head = log.peek(position, Integer.BYTES)) {
+            return head.bytes().byteSize() < Integer.BYTES ? 0 : MessageCodec.storedBytes(head.bytes(), 0);
         }
     }
 
