@@ -191,12 +191,13 @@ public final class Archiver {
 
     /// All replicas keep the list in memory, and send it in snapshots.
     private boolean isFull(int files) {
-        boolean isFull = files >= MAX_FILES;
+        boolean isFull = files >= MAX_FILES || sources.machine.admission().freeBytes() <= 0;
         if (isFull && !isFullReported)
             logger.error(
-                    "the archive has {} files of {} and accepts no more: lower the retention of topics",
+                    "the archive has {} files of {} and accepts no more: lower the retention of topics{}",
                     files,
-                    context.name());
+                    context.name(),
+                    files < MAX_FILES ? ", or raise TRIJET_NODE_HEAP" : "");
         isFullReported = isFull;
         return isFull;
     }

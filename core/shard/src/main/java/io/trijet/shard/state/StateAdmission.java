@@ -26,7 +26,7 @@ public final class StateAdmission {
         this.shard = shard;
     }
 
-    /// The room for new consumer offsets and locks. May be negative.
+    /// The room for new consumer offsets, locks and archived files. May be negative.
     public long freeBytes() {
         return free(memory.room(shard), 1);
     }
