@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Admission of replicated state in a `raft` cluster with three broker names, whose node n2 has a small heap.
@@ -87,6 +88,7 @@ final class StateBudgetTest {
     }
 
     @Test
+    @Tag("long")
     void failing_groups_on_all_broker_names_leave_room_for_a_healthy_one_and_the_operator() {
         start(SMALL_HEAP);
         var clients = List.of(withBacklog(0), withBacklog(1), withBacklog(2));
@@ -155,6 +157,7 @@ final class StateBudgetTest {
     }
 
     @Test
+    @Tag("long")
     void a_small_replica_counts_while_it_is_down_and_until_it_has_more_heap() {
         start(SMALL_HEAP);
         cluster.node(2).kill();
@@ -173,6 +176,7 @@ final class StateBudgetTest {
     }
 
     @Test
+    @Tag("long")
     void a_node_that_reports_nothing_is_taken_to_have_the_leaders_heap() {
         cluster.node(2).surroundings = LosingNetwork.where((_, channel) -> channel.equals("cluster memory"));
         start(SMALL_HEAP);
@@ -184,6 +188,7 @@ final class StateBudgetTest {
     }
 
     @Test
+    @Tag("long")
     void state_from_a_larger_heap_stops_neither_healthy_groups_nor_its_deletion() {
         start(MemoryBudget.DEFAULT_HEAP_BYTES);
         var client = withBacklog(0);
@@ -205,6 +210,7 @@ final class StateBudgetTest {
     }
 
     @Test
+    @Tag("long")
     void a_node_that_cannot_load_its_state_names_a_heap_with_which_it_starts() {
         start(MemoryBudget.DEFAULT_HEAP_BYTES);
         var client = client(0);
@@ -218,6 +224,7 @@ final class StateBudgetTest {
     }
 
     @Test
+    @Tag("long")
     void a_leader_counts_a_replicas_broker_names_of_which_it_has_no_replica_itself() {
         cluster = cluster(5);
         var members = new LinkedHashMap<NodeId, Address>();

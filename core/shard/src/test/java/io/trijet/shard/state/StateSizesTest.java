@@ -3,10 +3,13 @@ package io.trijet.shard.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
 import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +94,33 @@ final class StateSizesTest {
         for (int offset = 0; offset < Delivery.MAX; offset++) failed = failed.after(invisible(offset, 1));
 
         assertThat(failed.heldBytes()).isEqualTo(popped.bytes()).isGreaterThan(10 * popped.heldBytes());
+    }
+
+    /// Three broker names, each with 20,000 groups that consume a topic of their own.
+    @Test
+    @Tag("long")
+    void the_largest_documented_clusters_are_admitted_with_the_default_heap() {
+        long share = MemoryShare.STATE.reservedBytes(MemoryBudget.DEFAULT_HEAP_BYTES / 30 * 29);
+        long admitted = share - share / StateAdmission.RESERVE_FRACTION;
+        var catalog = new BrokerState();
+        var starts = new BrokerState();
+        for (int i = 0; i < 20_000; i++) {
+            var topics = List.of(TopicConfig.of(name(i), 8, 6), TopicConfig.of(Names.retryTopic(name(i)), 1, 6));
+            catalog = catalog.after(new StateChange.TopicsPut(topics))
+                    .after(new StateChange.GroupsPut(List.of(GroupConfig.named(name(i)))));
+            starts = starts.after(new StateChange.GroupStarted(name(i), name(i), List.of(8, 8, 8)));
+        }
+
+        assertThat(catalog.bytes() + 3 * (starts.bytes() + offsetBytes(160_000)))
+                .isLessThan(admitted);
+        assertThat(catalog.bytes() + 3 * offsetBytes(250_000)).isLessThan(admitted);
+    }
+
+    private static long offsetBytes(int count) {
+        var offsets = IntStream.range(0, count).mapToObj(i -> new GroupOffset(name(i / 8 % 20_000), queue(i), i));
+        return new BrokerState()
+                .after(new StateChange.OffsetsCommitted(offsets.toList()))
+                .bytes();
     }
 
     /// Names have 30 characters, and a group has eight queues in each of eight topics.
