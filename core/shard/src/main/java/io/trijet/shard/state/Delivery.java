@@ -54,6 +54,7 @@ public record Delivery(long firstOffset, long pending, int attempt, long poppedM
         long shift = from - firstOffset;
         if (shift <= -MAX || shift >= MAX) return this;
         long left = pending & ~(shift >= 0 ? others << shift : others >>> -shift);
+        if (left == pending) return this;
         if (left == 0) return null;
         int skipped = Long.numberOfTrailingZeros(left);
         return new Delivery(firstOffset + skipped, left >>> skipped, attempt, poppedMillis, dueMillis, attemptId);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Indexed by offset and by the time at which messages become visible again, so that every query costs O(log n).
 public final class QueueDeliveries {
-    static final QueueDeliveries NONE = new QueueDeliveries(PersistentMap.empty(), PersistentMap.empty(), 0, 0, 0);
+    static final QueueDeliveries NONE = new QueueDeliveries(PersistentMap.empty(), PersistentMap.empty(), 0, 0, 0, 0);
 
     private final PersistentMap<Long, Delivery> byOffset;
     private final PersistentMap<Delivery, Delivery> byDue;
@@ -20,17 +20,22 @@ public final class QueueDeliveries {
     private final long retried;
     private final long bytes;
 
+    /// No message from this offset on is in a delivery, so new pops and a checkpoint add theirs without a search.
+    private final long unusedFrom;
+
     private QueueDeliveries(
             PersistentMap<Long, Delivery> byOffset,
             PersistentMap<Delivery, Delivery> byDue,
             long messages,
             long retried,
-            long bytes) {
+            long bytes,
+            long unusedFrom) {
         this.byOffset = byOffset;
         this.byDue = byDue;
         this.messages = messages;
         this.retried = retried;
         this.bytes = bytes;
+        this.unusedFrom = unusedFrom;
     }
 
     /// See `StateSizes.delivery`.
@@ -126,7 +131,7 @@ public final class QueueDeliveries {
 
     /// Those that may have a message in `[from, end)`.
     private List<Delivery> near(long from, long end) {
-        if (byOffset.isEmpty()) return List.of();
+        if (from >= unusedFrom) return List.of();
         return List.copyOf(byOffset.subMap(from - Delivery.MAX + 1, end).values());
     }
 
@@ -136,7 +141,8 @@ public final class QueueDeliveries {
                 byDue.with(delivery, delivery),
                 messages + delivery.count(),
                 retried + retried(delivery),
-                bytes + StateSizes.delivery(delivery));
+                bytes + StateSizes.delivery(delivery),
+                Math.max(unusedFrom, delivery.end()));
     }
 
     private QueueDeliveries remove(Delivery delivery) {
@@ -145,7 +151,8 @@ public final class QueueDeliveries {
                 byDue.without(delivery),
                 messages - delivery.count(),
                 retried - retried(delivery),
-                bytes - StateSizes.delivery(delivery));
+                bytes - StateSizes.delivery(delivery),
+                unusedFrom);
     }
 
     private static int retried(Delivery delivery) {

@@ -51,7 +51,7 @@ public final class StateSizes {
 
     static final Sizer<QueueKey, Long> OFFSETS = new Sizer<>(QUEUES, _ -> SMALL);
     static final Sizer<QueueKey, String> LOCKS = new Sizer<>(QUEUES, client -> text(client) + LOCK_RENEWAL);
-    static final Sizer<QueueKey, QueueDeliveries> DELIVERIES = new Sizer<>(QUEUES, queue -> 72 + queue.bytes());
+    static final Sizer<QueueKey, QueueDeliveries> DELIVERIES = new Sizer<>(QUEUES, queue -> 80 + queue.bytes());
     static final Sizer<String, List<Integer>> STARTS = byName(StateSizes::counts);
     static final Sizer<String, String> TEXTS = byName(StateSizes::text);
     static final Sizer<String, User> USERS = byName(StateSizes::user);
