@@ -2,7 +2,6 @@
 package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// A client of one shard that adds and removes replicated state. Its topic is `T`, where it uses queue 0.
 
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+/// A client of one shard that adds and removes replicated state. Its topic is `T`, where it uses queue 0.
 record StateClient(TestClient client, String broker) {
     static final long INVISIBLE_MILLIS = 20_000;
     private static final int BATCH = 1000;
@@ -67,9 +67,9 @@ record StateClient(TestClient client, String broker) {
 
     Frame lock(String group, int queueId) {
         var json =
-                "{\"consumerGroup\":\"%s\",\"clientId\":\"c\",\"mqSet\":[{\"topic\":\"T\",\"brokerName\":\"%s\",\"queueId\":%s}]}";
-        return client.ask(
-                RequestCode.LOCK_BATCH_MQ, Fields.NONE, TestClient.bytes(json.formatted(group, broker, queueId)));
+                "{\"consumerGroup\":\"%s\",\"clientId\":\"c\",\"mqSet\":[{\"topic\":\"T\",\"brokerName\":\"%s\",\"queueId\":%s}]}"
+                        .formatted(group, broker, queueId);
+        return client.ask(RequestCode.LOCK_BATCH_MQ, Fields.NONE, TestClient.bytes(json));
     }
 
     Frame reset(String group) {

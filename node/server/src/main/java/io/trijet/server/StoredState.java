@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
-/// The heap that the replicated state in a data directory needs, found without loading the state.
 import java.util.ArrayList;
 import java.util.List;
 
+/// The heap that the replicated state in a data directory needs, found without loading the state.
 final class StoredState {
     /// State holds at most about so many times the size of its checkpoint.
     private static final int MAX_EXPANSION = 8;

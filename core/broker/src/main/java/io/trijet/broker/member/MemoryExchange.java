@@ -11,11 +11,6 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.leader.ShardLeaders;
-/// Sends this node's `MemoryReport` to every other node once a second, and passes theirs to `StateMemory`. Owned by the
-/// first shard's lane.
-///
-/// The first shard's leader records each node's limit as a key value, so that it also applies while the node is down.
-/// A node of an earlier version drops the reports and sends none: it is taken to have this node's limit.
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMemory;
 import java.lang.foreign.MemorySegment;
@@ -27,6 +22,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+/// Sends this node's `MemoryReport` to every other node once a second, and passes theirs to `StateMemory`. Owned by the
+/// first shard's lane.
+///
+/// The first shard's leader records each node's limit as a key value, so that it also applies while the node is down.
+/// A node of an earlier version drops the reports and sends none: it is taken to have this node's limit.
 public final class MemoryExchange implements Feature {
     /// No shard can have this name.
     private static final String CHANNEL = "cluster memory";

@@ -7,13 +7,13 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
 /// How much replicated state a node can hold, and the size of that of each shard that it leads, by shard number.
 ///
 /// ```
 ///  0       8
 ///  ├ limit ┼ (shard 1, bytes 8)… ┤
 /// ```
-
 record MemoryReport(long limitBytes, SortedMap<Integer, Long> ledBytes) {
     private static final int SHARD_BYTES = 1 + Long.BYTES;
 

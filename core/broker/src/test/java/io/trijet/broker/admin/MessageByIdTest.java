@@ -66,6 +66,8 @@ final class MessageByIdTest {
         follower.machine.disk().readTakes(ConsumerWorld.MILLI);
         long before = follower.machine.clock().nanos();
 
+        // The second request waits for the reads of the first.
+        view(physicalOffset);
         assertThat(ConsumerWorld.bodies(view(physicalOffset))).containsExactly("new");
 
         assertThat(follower.machine.clock().nanos() - before).isLessThan(100 * ConsumerWorld.MILLI);

@@ -3,11 +3,11 @@ package io.trijet.shard.state;
 
 import io.trijet.storage.PersistentMap;
 import java.util.Collection;
-/// An immutable sorted map that knows how many bytes of heap its entries take. The figure depends on the content
-/// alone, not on the changes that led to it.
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
+/// An immutable sorted map that knows how many bytes of heap its entries take. The figure depends on the content
+/// alone, not on the changes that led to it.
 public record SizedMap<K extends Comparable<? super K>, V>(PersistentMap<K, V> map, long bytes, Sizer<K, V> sizer) {
     /// The sizes of one kind of key.
     interface KeySizer<K extends Comparable<? super K>> {

@@ -2,6 +2,9 @@
 package io.trijet.shard.state;
 
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
+import java.util.List;
+
 /// Decides whether a shard's leader may add replicated state: only if every replica can hold it, beside that of its
 /// other shards. Owned by the shard's lane.
 ///
@@ -9,9 +12,6 @@ import io.trijet.protocol.body.TopicConfig;
 /// The sixteenth before it is closed to large backlogs of unacknowledged messages and undecided transactions, so that
 /// a failing application cannot stop the others. State that came from a larger heap can fill both, so a small catalog
 /// and a few small backlogs are admitted whatever the rest takes.
-import io.trijet.protocol.name.Names;
-import java.util.List;
-
 public final class StateAdmission {
     static final int RESERVE_FRACTION = 16;
 

@@ -7,12 +7,12 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.config.NodeConfig;
 import java.util.List;
-/// A node's account of the replicated state of all its shards, and what it knows of the other nodes' room for it.
-///
-/// Any thread may read. Each shard's lane reports its own state, and the first shard's lane reports the other nodes.
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// A node's account of the replicated state of all its shards, and what it knows of the other nodes' room for it.
+///
+/// Any thread may read. Each shard's lane reports its own state, and the first shard's lane reports the other nodes.
 public final class StateMemory {
     /// The namespace of key values that has each node's limit in bytes under its name.
     public static final String NAMESPACE = "trijet.state-limits";

@@ -2,10 +2,10 @@
 package io.trijet.shard.state;
 
 import io.trijet.environment.MemoryShare;
-/// The size of a node's replicated state, as in `BrokerState.bytes` and `heldBytes`, and the heap that it needs.
 import java.lang.foreign.MemorySegment;
 import java.util.regex.Pattern;
 
+/// The size of a node's replicated state, as in `BrokerState.bytes` and `heldBytes`, and the heap that it needs.
 public record StateSize(long bytes, long heldBytes) {
     public static final StateSize NONE = new StateSize(0, 0);
 

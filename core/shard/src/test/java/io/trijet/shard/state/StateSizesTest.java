@@ -16,7 +16,6 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.lang.foreign.MemorySegment;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +150,7 @@ final class StateSizesTest {
         for (int i = 0; i < ITEMS; i++)
             state = state.after(StateChangeCodec.decode(MemorySegment.ofArray(StateChangeCodec.encode(item.apply(i)))));
         long real = liveBytes() - before;
-        Reference.reachabilityFence(state);
+
         assertThat((double) real / state.heldBytes()).as(what).isBetween(0.8, hasCompactHeaders() ? 1.05 : 1.4);
     }
 
