@@ -20,7 +20,7 @@ import java.util.Map;
 /// A client of one shard that adds and removes replicated state. Its topic is `T`, where it uses queue 0.
 record StateClient(TestClient client, String broker) {
     static final long INVISIBLE_MILLIS = 20_000;
-    private static final int BATCH = 1000;
+    private static final int BATCH = 100;
     private static final int MESSAGE_BYTES = 23;
 
     /// A popped message.
