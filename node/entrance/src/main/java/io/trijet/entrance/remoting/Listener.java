@@ -17,6 +17,7 @@ import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.buffer.ClientPortMemory;
+import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.PortTls;
@@ -27,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,7 +109,13 @@ public final class Listener implements AutoCloseable {
 
     /// Like `listen`, for another protocol: `setUp` gets each connection that is admitted, on its loop.
     public Address listenWith(Address address, Consumer<Channel> setUp) throws IOException {
-        return listen(address, bootstrap(setUp, loops.group()));
+        Consumer<Channel> takeTurns = channel ->
+                channel.pipeline().addLast(new FairReader(clientsOf(channel).turns(), ConnectionMemory.of(channel)));
+        return listen(address, bootstrap(takeTurns.andThen(setUp), loops.group()));
+    }
+
+    private ClientChannels clientsOf(Channel channel) {
+        return Objects.requireNonNull(clients.get(channel.eventLoop()), "accepted on a foreign loop");
     }
 
     private Address listen(Address address, ServerBootstrap bootstrap) throws IOException {
@@ -224,8 +232,7 @@ public final class Listener implements AutoCloseable {
     }
 
     private void accept(Channel channel, FrameHandler own) {
-        var ofLoop = clients.get(channel.eventLoop());
-        if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
+        var ofLoop = clientsOf(channel);
         var outbox = loops.outbox(channel);
         var connection = new NettyConnection(channel, outbox, inFlight.newWindow());
         connections.add(connection);
