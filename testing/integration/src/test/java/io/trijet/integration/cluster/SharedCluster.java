@@ -4,6 +4,7 @@ package io.trijet.integration.cluster;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodePlan;
 import java.io.IOException;
+import java.util.List;
 
 /// One cluster for all tests of a process that break nothing: three nodes with three broker names, in `raft`, with
 /// patient time-outs and the event loops of a large machine. Ends with the process.
@@ -36,6 +37,13 @@ public final class SharedCluster {
     /// As `TestCluster.trijet`.
     public static String trijet(String... arguments) throws IOException, InterruptedException {
         return CLUSTER.trijet(arguments);
+    }
+
+    public static List<String> exitedNodes() {
+        return plan().nodes().stream()
+                .map(NodePlan::name)
+                .filter(name -> !CLUSTER.process(name).isAlive())
+                .toList();
     }
 
     public static NodePlan node(String name) {
