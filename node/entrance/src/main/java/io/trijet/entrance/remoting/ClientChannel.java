@@ -100,11 +100,27 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
         lastUsedNanos = clients.now();
-        if (message instanceof ByteBuf bytes) meter.add(ServerMetric.CLIENT_BYTES_RECEIVED, bytes.readableBytes());
+        int received = message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+        meter.add(ServerMetric.CLIENT_BYTES_RECEIVED, received);
         super.channelRead(ctx, message);
         noteUnfinished(internalBuffer().readableBytes());
         unread.set(internalBuffer());
         if (!internalBuffer().isReadable()) connection.backlog().drained();
+        else if (received > 0 && connection.memory().isClosing()) dropInput();
+        else if (received > 0 && !isQueued && !closing) readInTurns();
+    }
+
+    /// Frees the buffer at once. When clients disconnect, Netty reads all their sockets to the end, paused or not,
+    /// before it runs the tasks that close them.
+    private void dropInput() {
+        closing = true;
+        readAgain();
+    }
+
+    /// Parts of frames take the loop's time too: thousands of sockets could otherwise fill a pass for seconds.
+    private void readInTurns() {
+        isQueued = !clients.turns().mayGoOn(this);
+        if (isQueued) connection.reading(false);
     }
 
     /// Netty's decoder would request more bytes whenever it produced no message, which is always the case
