@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Builds the response to one request for a list of policies.
 ///
 /// The list repeats a role's entries for each of its users, so it can be thousands of times as large as the stored
 /// policies. It is encoded one subject at a time, and only as far as a frame can hold it.
 final class AclListing {
+    /// The JSON of any policy entry is longer.
+    private static final int MIN_ENTRY_BYTES = 64;
+
     private final AccessTable table;
     private final UserRequest.ListAcls request;
     private final Map<String, Acl> filteredRoles = new HashMap<>();
@@ -32,20 +36,33 @@ final class AclListing {
     }
 
     Response response(int maxBytes) {
+        var found = subjects().stream()
+                .map(subject -> new AclInfo(filter(table.acl(subject)), inherited(subject)))
+                .filter(info -> entryCount(info) > 0)
+                .toList();
+        if (found.isEmpty()) return Response.ok();
+        if (found.stream().mapToLong(AclListing::entryCount).sum() * MIN_ENTRY_BYTES > maxBytes)
+            return tooLarge(maxBytes);
         var elements = new ArrayList<MemorySegment>();
         long bytes = 1;
-        for (var subject : subjects()) {
-            var info = new AclInfo(filter(table.acl(subject)), inherited(subject));
-            if (info.acl().isEmpty() && info.ofRoles().isEmpty()) continue;
+        for (var info : found) {
             elements.add(info.encode());
             bytes += 1 + elements.getLast().byteSize();
-            if (bytes > maxBytes)
-                return Response.reject(
-                        ResponseCode.SYSTEM_ERROR,
-                        "the list of policies exceeds frame-limit = " + maxBytes
-                                + ": filter it by subject or resource");
+            if (bytes > maxBytes) return tooLarge(maxBytes);
         }
-        return elements.isEmpty() ? Response.ok() : Response.ok(jsonArray(elements, (int) bytes));
+        return Response.ok(jsonArray(elements, (int) bytes));
+    }
+
+    private static long entryCount(AclInfo info) {
+        return Stream.concat(Stream.of(info.acl()), info.ofRoles().stream())
+                .mapToInt(acl -> acl.custom().size() + acl.defaults().size())
+                .sum();
+    }
+
+    private static Response tooLarge(int maxBytes) {
+        return Response.reject(
+                ResponseCode.SYSTEM_ERROR,
+                "the list of policies exceeds frame-limit = " + maxBytes + ": filter it by subject or resource");
     }
 
     private Set<String> subjects() {
