@@ -14,6 +14,8 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.LockedQueues;
 import io.trijet.protocol.body.MessageQueue;
@@ -23,12 +25,15 @@ import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
+import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.name.Names;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +46,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /// Fills one default cluster to each limit of its stored state. Offsets, locks and foreign brokers are removed again;
-/// everything else accumulates.
+/// everything else accumulates, and topics come last because the other tests create some.
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -225,6 +230,93 @@ final class StoredStateTest {
 
     private static Frame change(int topic, SettingsChange change) {
         return request(RequestCode.CHANGE_SETTINGS, change.toJson(), "scope", "topic:topic-" + topic);
+    }
+
+    @Test
+    @Order(7)
+    @Tag("limit:max-users")
+    void a_cluster_has_10000_users_who_share_a_role_with_1000_policy_entries() throws Exception {
+        client.requireAccepted(10_000, StoredStateTest::createUser);
+        client.requireAccepted(allow("User:user-0", 1_000));
+        client.requireAccepted(allow("Role:staff", 1_000));
+        client.requireAccepted(
+                10_000, i -> request(RequestCode.AUTH_GIVE_ROLES, "username", "user-" + i, "roles", "staff"));
+
+        client.requireRejected(createUser(10_000), ResponseCode.INVALID_PARAMETER, "max-users");
+        client.requireRejected(allow("User:user-0", 1_001), ResponseCode.INVALID_PARAMETER, "the maximum is 1000");
+        client.requireRejected(request(RequestCode.AUTH_LIST_ACL), ResponseCode.SYSTEM_ERROR, "frame-limit");
+
+        client.requireAccepted(request(RequestCode.AUTH_LIST_ACL, "subjectFilter", "user-999"));
+        assertThat(((JsonValue.Array) read(RequestCode.AUTH_LIST_USER)).values())
+                .hasSize(10_000);
+        client.requireAccepted(request(RequestCode.AUTH_DELETE_USER, "username", "user-0"));
+        client.requireAccepted(createUser(10_000));
+    }
+
+    private static Frame createUser(int number) {
+        var user = new UserInfo("user-" + number, Optional.of("secret-" + number), Optional.empty(), Optional.empty());
+        return request(RequestCode.AUTH_CREATE_USER, user.toJson(), "username", user.name());
+    }
+
+    private static Frame allow(String subject, int topicCount) {
+        var entries = names("Topic:topic-", 0, topicCount).stream()
+                .map(topic -> AclInfo.entry(topic, List.of("Pub"), List.of(), "Allow"))
+                .toList();
+        return request(
+                RequestCode.AUTH_CREATE_ACL,
+                new AclInfo(new Acl("any", entries, List.of())).toJson(),
+                "subject",
+                subject);
+    }
+
+    @Test
+    @Order(8)
+    @Tag("limit:max-subscription-groups")
+    void a_cluster_has_20000_consumer_groups_and_another_after_a_deletion() throws Exception {
+        for (int count = groupCount(); count < 20_000; count += BATCH)
+            requireAcceptedForAllBrokerNames(createGroups(names("group-", count, Math.min(count + BATCH, 20_000))));
+
+        var further = createGroups(List.of("further"));
+        client.requireRejected(further, ResponseCode.SYSTEM_ERROR, "max-subscription-groups = 20000");
+
+        assertThat(groupCount()).isEqualTo(20_000);
+        requireAcceptedForAllBrokerNames(deleteGroup("group-19999"));
+        client.requireAccepted(further);
+    }
+
+    /// Requests the whole list, as older tools do.
+    private int groupCount() throws Exception {
+        return Integer.parseInt(client.field(request(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG), "totalGroupNum"));
+    }
+
+    @Test
+    @Order(9)
+    @Tag("limit:max-topics")
+    void a_cluster_has_50000_topics_and_another_after_a_deletion() throws Exception {
+        for (int count = createdTopicCount(); count < 50_000; count += BATCH)
+            requireAcceptedForAllBrokerNames(createTopics(topics("topic-", count, Math.min(count + BATCH, 50_000))));
+
+        var further = RawClient.send("further", 0, new byte[1]);
+        client.requireRejected(createTopic("further", 8), ResponseCode.SYSTEM_ERROR, "max-topics is 50000");
+        client.requireRejected(further, ResponseCode.SYSTEM_ERROR, "max-topics");
+
+        assertThat(createdTopicCount()).isEqualTo(50_000);
+        client.requireAccepted(request(RequestCode.GET_ALL_TOPIC_CONFIG));
+        client.requireAccepted(RawClient.send("topic-49999", 0, new byte[1]));
+        requireAcceptedForAllBrokerNames(deleteTopic("topic-49999"));
+        client.requireAccepted(further);
+    }
+
+    private void requireAcceptedForAllBrokerNames(Frame request) throws IOException {
+        for (var name : cluster.nodes().plan().brokerNames())
+            client.requireAccepted(request.withFields(
+                    Fields.builder().addAll(request.fields()).add("bname", name).build()));
+    }
+
+    private int createdTopicCount() throws IOException {
+        return (int) topicNames().stream()
+                .filter(name -> name.equals("bystander") || name.startsWith("topic-") || Names.isRetryTopic(name))
+                .count();
     }
 
     private List<String> topicNames() throws IOException {
