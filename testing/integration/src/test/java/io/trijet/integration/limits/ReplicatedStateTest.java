@@ -38,6 +38,32 @@ final class ReplicatedStateTest {
 
     @Test
     @Tag("limit:max-invisible-per-group")
+    void groups_that_fail_every_message_are_busy_before_a_heap_is_full() throws Exception {
+        try (var cluster = start();
+                var client = cluster.connect()) {
+            var billing = new PoppingGroup(client, TOPIC, "billing");
+            var shipping = new PoppingGroup(client, TOPIC, "shipping");
+            billing.sendBacklog(300_000);
+
+            var held = billing.popUntilBusy();
+            billing.fail(held);
+            shipping.fail(shipping.popUntilBusy());
+
+            assertThat(held.size()).isBetween(280_000, 290_000);
+            assertThat(billing.pop().remark()).contains("group billing", "memory budget for state");
+            var healthy = new PoppingGroup(client, TOPIC, "healthy");
+            healthy.acknowledge(PoppingGroup.held(healthy.pop()));
+            cluster.requireUnharmed();
+
+            billing.delete();
+            shipping.delete();
+            awaitEmpty(cluster);
+            assertThat(PoppingGroup.held(billing.pop()).getFirst().offset()).isZero();
+        }
+    }
+
+    @Test
+    @Tag("limit:max-invisible-per-group")
     void with_a_heap_of_one_gibibyte_a_group_reaches_the_default() throws Exception {
         try (var nodes = TestCluster.of(ClusterMode.SINGLE, 1)
                         .startedBy(Programs.node("-Xmx1g"))
