@@ -9,6 +9,7 @@ import io.trijet.shard.overload.InFlightLimit;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ final class OverloadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    @Tag("limit:max-send-wait")
     void sends_are_acknowledged_in_time_or_busy_and_not_stored(int node) {
         var flood = connect(node);
         offer(flood, 2, 0);

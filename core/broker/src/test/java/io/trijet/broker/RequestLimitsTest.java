@@ -5,6 +5,9 @@ import static io.trijet.environment.MemoryBudget.DEFAULT_HEAP_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.shard.BrokerMetric;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
@@ -99,6 +102,33 @@ final class RequestLimitsTest {
         assertThat(flood(LARGE_HEAP_BYTES, Path.NO_LEADER, 257, LARGE).closes)
                 .filteredOn(why -> why.contains("max-parked-bytes"))
                 .hasSize(1);
+    }
+
+    @Test
+    void forwarded_polls_leave_room_for_sends() {
+        var cluster = FloodingClient.cluster(DEFAULT_HEAP_BYTES);
+        var consumer = new TestClient(cluster, cluster.node(1));
+        var pop = Fields.of(
+                "consumerGroup",
+                "workers",
+                "topic",
+                FloodingClient.TOPIC,
+                "queueId",
+                "1",
+                "maxMsgNums",
+                "1",
+                "invisibleTime",
+                "60000",
+                "pollTime",
+                "10000");
+        for (int i = 0; i < 10_000; i++) consumer.send(RequestCode.POP_MESSAGE, pop);
+        cluster.until(() -> cluster.node(1).count(BrokerMetric.REQUESTS_FORWARDED) >= 10_000);
+
+        assertThat(new TestClient(cluster, cluster.node(1))
+                        .sendMessage(FloodingClient.TOPIC, "x")
+                        .code())
+                .isZero();
+        assertThat(consumer.isAnswered(1)).isFalse();
     }
 
     /// Also asserts that exactly the acknowledged sends are stored, and that the cluster recovers.

@@ -58,6 +58,9 @@ public final class Forwarder {
     private final Meter meter;
     private final Lane lane;
     private final PendingRequestLimit room;
+    /// Polls wait for long, and would leave no room for sends.
+    private final PendingRequestLimit pollRoom;
+
     private final RequestMemory memory;
     private final long budgetNanos;
     private final long boot;
@@ -80,6 +83,8 @@ public final class Forwarder {
         served = new ServedRequests(config, environment, lane);
         var limits = config.limits();
         room = new PendingRequestLimit(
+                "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
+        pollRoom = new PendingRequestLimit(
                 "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
         memory = new RequestMemory(environment.memory());
         oneWay = new OneWayRequests(limits, meter);
@@ -121,7 +126,7 @@ public final class Forwarder {
         var own =
                 request.withBody(bytes.asSlice(bytes.byteSize() - request.body().byteSize()));
         boolean fits = memory.admits(own);
-        if (!fits || !room.take(bytes.byteSize())) {
+        if (!fits || !roomOf(own).take(bytes.byteSize())) {
             var why = fits ? room.rejection() : memory.reject();
             meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
             if (!request.isOneWay()) request.connection().close(why);
@@ -156,8 +161,12 @@ public final class Forwarder {
         meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
     }
 
+    private PendingRequestLimit roomOf(ArrivedRequest request) {
+        return request.isPoll() ? pollRoom : room;
+    }
+
     private void release(Handed handed) {
-        room.give(handed.bytes);
+        roomOf(handed.request).give(handed.bytes);
         memory.release(handed.request);
     }
 
