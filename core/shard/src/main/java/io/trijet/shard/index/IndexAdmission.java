@@ -25,7 +25,7 @@ public record IndexAdmission(
     /// Null if the messages are admitted. `target` is the queue from which they will be consumed, also if they are
     /// delayed or transactional.
     public @Nullable Response rejection(QueueKey target, List<MessageDraft> drafts, long payloadBytes) {
-        long max = indexes.maxKeysPerRecord();
+        long max = indexes.maxKeysPerRecord(smallestHeapBytes.getAsLong());
         if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.count(drafts) > max)
             return Response.reject(
                     ResponseCode.MESSAGE_ILLEGAL,

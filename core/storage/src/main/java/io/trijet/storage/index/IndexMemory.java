@@ -34,9 +34,10 @@ public final class IndexMemory {
         return new IndexMemory(MemoryBudget.standard());
     }
 
-    /// The most keys that one record may have. A run ends between records, so they are all in memory for a moment.
-    public long maxKeysPerRecord() {
-        return shareBytes / 4 / KeyEntries.BYTES;
+    /// The most keys that one record may have, here and on a replica with this heap. A run ends between records, so
+    /// they are all in memory for a moment.
+    public long maxKeysPerRecord(long heapBytes) {
+        return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
     }
 
     Portion open() {
