@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
+import static io.trijet.broker.StateClient.busy;
 import static io.trijet.broker.StateClient.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,5 +67,23 @@ final class IndexAdmissionTest {
         assertThat(rejected.remark()).contains("more than " + MAX_KEYS + " keys");
         done(sendBatch(301));
         assertThat(maxOffset("T")).isEqualTo("3");
+    }
+
+    private Frame send(Fields.Builder fields) {
+        return client.ask(RequestCode.SEND_MESSAGE_V2, fields.build(), TestClient.bytes("m"));
+    }
+
+    @Test
+    void at_the_budget_a_new_queue_is_busy_but_takes_retries_and_dead_letters() {
+        done(new StateClient(client, "broker-a").putGroup("g", 1));
+        var last = done(send(to("t0", 0)));
+        for (int queue = 1; queue < 400 && last.code() == 0; queue++) last = send(to("t" + queue / 4, queue % 4));
+        assertThat(busy(last)).contains("memory budget for indexes");
+
+        done(send(to("t0", 0)));
+        done(send(to("%RETRY%g", 0).add("j", 1)));
+        done(send(to("%RETRY%g", 0).add("j", 2)));
+
+        assertThat(maxOffset("%DLQ%g")).isEqualTo("1");
     }
 }

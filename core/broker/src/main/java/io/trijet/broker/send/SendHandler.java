@@ -227,7 +227,7 @@ public final class SendHandler implements Feature {
             return;
         }
         var full = writer.rejection((int) bytes);
-        if (full == null && !arrival.isSentBack())
+        if (full == null && !Names.isRetryTopic(arrival.send.topic()))
             full = parts.indexes.rejection(new QueueKey(accept.topic().name(), queueId), drafts, bytes);
         if (full != null) {
             if (!arrival.isSentBack()) rejected.addFull(arrival.isOneWay());
