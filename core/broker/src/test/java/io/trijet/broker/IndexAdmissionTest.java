@@ -5,6 +5,7 @@ import static io.trijet.broker.StateClient.busy;
 import static io.trijet.broker.StateClient.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -85,5 +86,19 @@ final class IndexAdmissionTest {
         done(send(to("%RETRY%g", 0).add("j", 2)));
 
         assertThat(maxOffset("%DLQ%g")).isEqualTo("1");
+    }
+
+    @Test
+    void a_topic_that_cannot_be_created_holds_no_memory_for_its_queue() {
+        var state = new StateClient(client, "broker-a");
+        int keys = 0;
+        for (int length : new int[] {4000, 1})
+            while (state.putValue("k" + keys, length).code() == 0) keys++;
+        var memory = cluster.node(0).broker().parts().environment().memory();
+        long before = memory.usedBytes(MemoryShare.INDEXES);
+
+        assertThat(busy(send(to("new".repeat(20), 0)))).contains("memory budget for state");
+
+        assertThat(memory.usedBytes(MemoryShare.INDEXES)).isEqualTo(before);
     }
 }

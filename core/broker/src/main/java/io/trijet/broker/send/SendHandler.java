@@ -227,20 +227,21 @@ public final class SendHandler implements Feature {
             return;
         }
         var full = writer.rejection((int) bytes);
-        if (full == null && !Names.isRetryTopic(arrival.send.topic()))
-            full = parts.indexes.rejection(new QueueKey(accept.topic().name(), queueId), drafts, bytes);
-        if (full != null) {
-            if (!arrival.isSentBack()) rejected.addFull(arrival.isOneWay());
-            arrival.exchange.answer(full);
-            return;
-        }
-        if (accept.isNew()) {
+        if (full == null && accept.isNew()) {
             var fault = maker.makeHere(accept.topic());
             if (fault.isPresent()) {
                 reject(arrival, ResponseCode.SYSTEM_BUSY, fault.get(), RejectedSends.Reason.OTHER);
                 return;
             }
             meter.add(BrokerMetric.TOPICS_CREATED_BY_SENDS, 1);
+        }
+        // Comes last, because it sets memory aside that only deleting the topic frees.
+        if (full == null && !Names.isRetryTopic(arrival.send.topic()))
+            full = parts.indexes.rejection(new QueueKey(accept.topic().name(), queueId), drafts, bytes);
+        if (full != null) {
+            if (!arrival.isSentBack()) rejected.addFull(arrival.isOneWay());
+            arrival.exchange.answer(full);
+            return;
         }
         var queue = new QueueKey(drafts.getFirst().topic(), drafts.getFirst().queueId());
         writer.appendReporting(queue, drafts, (int) bytes, stored -> {
