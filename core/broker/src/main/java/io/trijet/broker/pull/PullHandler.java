@@ -355,6 +355,9 @@ public final class PullHandler implements Feature {
             left -= waiters.size();
             for (var waiter : waiters) serveWoken(waiter.pull());
         }
+        // Queues take turns: one with many consumers may be woken again before all of them are served.
+        var unfinished = woken.firstEntry();
+        if (unfinished != null) woken.putLast(unfinished.getKey(), unfinished.getValue());
         isLookDue = !woken.isEmpty();
         if (isLookDue) lane.yieldThen(this::lookAtWoken);
         setAlarm();

@@ -154,4 +154,24 @@ final class PullLimitsTest {
         for (int pull : pulls)
             assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(1);
     }
+
+    @Test
+    void a_queue_with_many_waiting_pulls_does_not_hold_up_another() {
+        world.createTopic("T", 2);
+        var many = IntStream.range(0, 200)
+                .map(_ -> world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 0, 0)))
+                .toArray();
+        int other = world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull("g", "T", 1, 0));
+        world.settle();
+        leader.machine.disk().readTakes(MILLI / 500);
+        var producer = world.connect();
+        world.postSend(leader, producer, "T", 0, "x".repeat(48 << 10), "");
+        world.postSend(leader, producer, "T", 1, "hello", "");
+        world.world.runUntil(() -> consumer.answer(other).isPresent(), SECOND);
+        assertThat(bodies(consumer.answer(other).orElseThrow())).containsExactly("hello");
+        assertThat(consumer.answer(many[199])).isEmpty();
+        world.settle();
+        for (int pull : many)
+            assertThat(bodies(consumer.answer(pull).orElseThrow())).hasSize(1);
+    }
 }
