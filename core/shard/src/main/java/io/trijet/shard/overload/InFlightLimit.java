@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// The limit is what the node has lately completed in a quarter of a second, so a request waits about that long behind
 /// others however slow the disks are. A connection may hold a multiple of what is still free: one alone gets most of
-/// the
-/// limit, several get equal parts, and some is always left for the next (dynamic thresholds; Choudhury and Hahne,
-/// 1998).
-/// Thread-safe.
+/// the limit, several get equal parts, and some is always left for the next (dynamic thresholds; Choudhury and Hahne,
+/// 1998). Thread-safe.
 public final class InFlightLimit {
     /// Both protocols together stay below the defaults of `max-forwarded`, `max-parked` and `lane-limit`.
     static final int MAX_COUNT = 4096;
     static final long MIN_BYTES = 2 << 20;
     static final long MAX_BYTES = 16 << 20;
+    /// One large message can exceed the whole limit. Other connections may still hold this much.
+    static final int LIGHT_BYTES = 64 << 10;
     static final long PERIOD_NANOS = 250_000_000L;
     private static final int TIMES_FREE = 4;
 
@@ -46,7 +46,7 @@ public final class InFlightLimit {
     boolean admits(int heldCount, long heldBytes) {
         long freeMemory = memory.limitBytes(MemoryShare.REQUESTS) - memory.usedBytes(MemoryShare.REQUESTS);
         return heldCount < TIMES_FREE * (MAX_COUNT - count.get())
-                && heldBytes < TIMES_FREE * (limitBytes - bytes.get())
+                && heldBytes < Math.max(LIGHT_BYTES, TIMES_FREE * (limitBytes - bytes.get()))
                 && heldBytes < freeMemory;
     }
 

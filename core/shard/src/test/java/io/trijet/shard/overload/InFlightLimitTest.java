@@ -51,6 +51,14 @@ final class InFlightLimitTest {
     }
 
     @Test
+    void a_large_message_leaves_room_for_the_small_requests_of_other_connections() {
+        assertThat(fill(limit.newWindow(), 4 << 20)).isOne();
+
+        assertThat(fill(limit.newWindow(), InFlightLimit.LIGHT_BYTES / 32)).isEqualTo(32);
+        assertThat(fill(limit.newWindow(), 4 << 20)).isOne();
+    }
+
+    @Test
     void the_limit_follows_what_the_node_completes() {
         assertThat(inFlightAfterRounds(InFlightLimit.PERIOD_NANOS / 10))
                 .isBetween(InFlightLimit.MAX_BYTES * 3 / 4, InFlightLimit.MAX_BYTES);
