@@ -4,6 +4,7 @@ package io.trijet.shard.request;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Request;
 
 /// Accounts for the requests that one component keeps: in the memory budget, and in their connections' windows.
@@ -16,6 +17,9 @@ public final class RequestMemory {
     /// Requests up to this size, other than sends, are admitted at the budget: most of them free memory.
     private static final int SMALL_BYTES = 4 << 10;
 
+    /// The same for heartbeats and lock renewals, without which a consumer loses its queues.
+    private static final int RENEWAL_BYTES = 128 << 10;
+
     /// A component that holds less admits anything, so that other users of the share cannot stop it.
     private static final int GUARANTEED_BYTES = 128 << 10;
 
@@ -27,9 +31,17 @@ public final class RequestMemory {
 
     public boolean admits(ArrivedRequest request) {
         long bytes = heapBytes(request);
-        return (bytes <= SMALL_BYTES && !(request.content() instanceof Request.Send))
+        return bytes <= exemptBytes(request.content())
                 || account.heldBytes() < GUARANTEED_BYTES
                 || account.hasRoom(bytes);
+    }
+
+    private static int exemptBytes(Request request) {
+        return switch (request) {
+            case Request.Send _ -> 0;
+            case ConsumerRequest.SendHeartbeat _, ConsumerRequest.LockQueues _ -> RENEWAL_BYTES;
+            default -> SMALL_BYTES;
+        };
     }
 
     /// Counts a request that was not admitted, and returns the reason.

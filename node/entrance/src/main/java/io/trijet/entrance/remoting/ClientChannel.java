@@ -393,8 +393,13 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
         boolean hasRoom = clients.unfinishedBytes() <= limits.unfinishedBytes() / 2
                 && !connection.memory().isShort();
-        if (isQueued && hasRoom && !closing && !connection.isLeaving())
-            new UnreadRequests(internalBuffer(), connection, clients, this::hand, outbox::onLoop).goOn();
+        if (isQueued && !closing && !connection.isLeaving()) {
+            if (hasRoom) new UnreadRequests(internalBuffer(), connection, clients, this::hand, outbox::onLoop).goOn();
+            else
+                reject(
+                        ServerMetric.CLIENT_INBOUND_FULL,
+                        "it left unread requests, and there is no memory to keep them");
+        }
         closing = true;
         super.channelInactive(ctx);
         unread.set(0);
