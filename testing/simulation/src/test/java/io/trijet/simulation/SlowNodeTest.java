@@ -184,6 +184,8 @@ final class SlowNodeTest {
         }
         assertThat(count(ReplicationMetric.JUDGED_SLOW)).isZero();
 
+        // Below the 200 ms that a former leader has to respond to a forwarded send.
+        leadersWait.set(195);
         sendFor(60);
         assertThat(count(ReplicationMetric.TERMS_OPENED)).isEqualTo(2);
         assertThat(warnings(0)).singleElement().asString().contains("CPU");
