@@ -5,7 +5,6 @@ import io.trijet.shard.state.User;
 
 /// The user that signed a request, and which of its secrets it used. `secretId` is a hash of the sealed secret: it
 /// proves nothing, and only shows later whether that secret has been revoked.
-
 public record Signer(String user, int secretId) {
     /// The signer of a request whose signature is not valid. No user has this name.
     static final Signer NOBODY = new Signer("", 0);

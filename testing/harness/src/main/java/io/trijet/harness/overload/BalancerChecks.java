@@ -20,10 +20,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntPredicate;
-/// The health checks of the HAProxy configuration that `trijet balancer` generates: each route of each node on a new
-/// connection every 500 ms, which is also the timeout. Thread-safe.
 import java.util.regex.Pattern;
 
+/// The health checks of the HAProxy configuration that `trijet balancer` generates: each route of each node on a new
+/// connection every 500 ms, which is also the timeout. Thread-safe.
 final class BalancerChecks implements AutoCloseable {
     private static final int INTERVAL_MILLIS = 500;
     private static final String CLIENTS = "/health/clients";

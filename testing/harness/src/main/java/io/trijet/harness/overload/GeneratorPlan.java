@@ -3,9 +3,9 @@ package io.trijet.harness.overload;
 
 import io.trijet.harness.grpc.GrpcAccess;
 import java.util.Optional;
+
 /// What a load generator sends, and where. `connections`: to each node. `window`: the sends in flight in a closed
 /// loop. `backlogMillis`: how long a lean client keeps a send that it cannot write.
-
 record GeneratorPlan(
         LoadKind kind,
         String nameServers,

@@ -6,12 +6,12 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
-/// A running `LoadGenerator`. Used by one thread.
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+/// A running `LoadGenerator`. Used by one thread.
 record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseable {
     private static final int QUOTED_LINES = 5;
     /// The serial collector takes at most one core from the nodes.

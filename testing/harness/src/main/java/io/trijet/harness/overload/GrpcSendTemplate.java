@@ -3,9 +3,6 @@ package io.trijet.harness.overload;
 
 import apache.rocketmq.v2.Encoding;
 import apache.rocketmq.v2.Message;
-/// The headers and the request of the `SendMessage` calls on one connection, encoded once. Used by one thread.
-///
-/// The first call adds the constant headers to the HPACK table (RFC 7541), and later calls refer to them.
 import apache.rocketmq.v2.MessageType;
 import apache.rocketmq.v2.Resource;
 import apache.rocketmq.v2.SendMessageRequest;
@@ -20,6 +17,9 @@ import java.util.UUID;
 import org.apache.rocketmq.shaded.com.google.protobuf.ByteString;
 import org.apache.rocketmq.shaded.com.google.protobuf.Timestamp;
 
+/// The headers and the request of the `SendMessage` calls on one connection, encoded once. Used by one thread.
+///
+/// The first call adds the constant headers to the HPACK table (RFC 7541), and later calls refer to them.
 final class GrpcSendTemplate {
     private static final int LITERAL = 0;
     private static final int LITERAL_WITH_INDEXING = 0x40;

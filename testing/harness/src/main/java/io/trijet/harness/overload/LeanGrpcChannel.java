@@ -2,13 +2,6 @@
 package io.trijet.harness.overload;
 
 import apache.rocketmq.v2.Code;
-/// A gRPC connection that writes pre-encoded sends without waiting for responses. It has as much of HTTP/2 (RFC 9113)
-/// as that takes: it obeys the connection's window and the limit on streams, and does not decode response headers. A
-/// request is one frame, which must fit a stream's initial window.
-///
-/// ```
-///  ├ length (3) ┼ type (1) ┼ flags (1) ┼ stream (4) ┼ payload ┤
-/// ```
 import apache.rocketmq.v2.SendMessageResponse;
 import io.trijet.environment.Address;
 import io.trijet.harness.bench.Quietly;
@@ -21,6 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
+/// A gRPC connection that writes pre-encoded sends without waiting for responses. It has as much of HTTP/2 (RFC 9113)
+/// as that takes: it obeys the connection's window and the limit on streams, and does not decode response headers. A
+/// request is one frame, which must fit a stream's initial window.
+///
+/// ```
+///  ├ length (3) ┼ type (1) ┼ flags (1) ┼ stream (4) ┼ payload ┤
+/// ```
 final class LeanGrpcChannel implements SendChannel {
     static final int MAX_BODY_BYTES = 16_000;
     /// A gRPC message starts with a flag and its length.

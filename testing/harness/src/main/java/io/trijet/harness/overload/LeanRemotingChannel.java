@@ -4,8 +4,6 @@ package io.trijet.harness.overload;
 import io.trijet.environment.Address;
 import io.trijet.harness.bench.SendTemplate;
 import io.trijet.protocol.Fields;
-/// A remoting connection that writes pre-encoded sends without waiting for responses. A send's number is its opaque,
-/// and its born timestamp is the time at which it was due.
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
+/// A remoting connection that writes pre-encoded sends without waiting for responses. A send's number is its opaque,
+/// and its born timestamp is the time at which it was due.
 final class LeanRemotingChannel implements SendChannel {
     private final OfferRound round;
     private final LeanSocket link;

@@ -6,12 +6,12 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-/// The buffered connection of a lean client.
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
+/// The buffered connection of a lean client.
 record LeanSocket(Socket socket, DataInputStream in, DataOutputStream out) {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int CONNECT_MILLIS = 3_000;

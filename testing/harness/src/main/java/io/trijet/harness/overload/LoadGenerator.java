@@ -4,11 +4,6 @@ package io.trijet.harness.overload;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.ExitCode;
-/// The program that sends the load. It has its own process, so that its garbage collection and its clients' threads
-/// do not delay the clients that observe the cluster. It ends when its input does.
-///
-/// Each line of input is JSON and gets one reply. The first is a `GeneratorPlan`. Then an `Offer`, which is answered
-/// when its time is over, alternates with any line, which is answered with that offer's `SendTotals`.
 import io.trijet.tools.exit.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,6 +18,11 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.json.JsonMapper;
 
+/// The program that sends the load. It has its own process, so that its garbage collection and its clients' threads
+/// do not delay the clients that observe the cluster. It ends when its input does.
+///
+/// Each line of input is JSON and gets one reply. The first is a `GeneratorPlan`. Then an `Offer`, which is answered
+/// when its time is over, alternates with any line, which is answered with that offer's `SendTotals`.
 @Command(name = "load-generator")
 public final class LoadGenerator implements Callable<Integer> {
     /// Starts a reply, which libraries' output does not.

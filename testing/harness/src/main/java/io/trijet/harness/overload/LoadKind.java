@@ -2,10 +2,10 @@
 package io.trijet.harness.overload;
 
 import java.util.Locale;
-/// The clients that can overload a cluster. Version 5 clients have no one-way send.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The clients that can overload a cluster. Version 5 clients have no one-way send.
 enum LoadKind {
     /// Synchronous threads of the official remoting producer, on a cluster that has just started.
     COLD,

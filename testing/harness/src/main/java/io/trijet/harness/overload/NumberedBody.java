@@ -4,12 +4,12 @@ package io.trijet.harness.overload;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 import java.util.Random;
+
 /// A message body that identifies its send. The mark is last, so it is also the end of an encoded request.
 ///
 /// ```
 ///  ├ random bytes ┼ id of the offer (4) ┼ number of the send (4) ┤
 /// ```
-
 final class NumberedBody {
     static final int MARK_BYTES = 8;
 

@@ -2,9 +2,9 @@
 package io.trijet.harness.overload;
 
 import java.util.concurrent.TimeUnit;
+
 /// The schedule of one step: `perSecond` sends for `seconds`, whatever becomes of them, or a closed loop if `perSecond`
 /// is 0. Sends are numbered from 0, and `id` tells them from those of other steps.
-
 record Offer(int id, long perSecond, int seconds) {
     /// Each send costs a few bits.
     static final int MAX_SENDS = 1 << 29;

@@ -10,10 +10,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-/// Carries out one offer, with one thread for each channel. A send that waits for its turn is only a number, so a
-/// backlog takes no memory. Times count from the start of the round. Thread-safe.
 import java.util.concurrent.locks.LockSupport;
 
+/// Carries out one offer, with one thread for each channel. A send that waits for its turn is only a number, so a
+/// backlog takes no memory. Times count from the start of the round. Thread-safe.
 final class OfferRound {
     /// The version 5 producer has no limit of its own. The remoting one has this many permits.
     private static final int MAX_OFFICIAL_IN_FLIGHT = 65_535;

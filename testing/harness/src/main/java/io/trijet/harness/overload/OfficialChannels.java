@@ -3,7 +3,6 @@ package io.trijet.harness.overload;
 
 import io.trijet.harness.grpc.GrpcAccess;
 import io.trijet.tools.exit.ExitCode;
-/// Channels that send through the official producers, with their default settings. The producers end with the process.
 import io.trijet.tools.exit.Failure;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 
+/// Channels that send through the official producers, with their default settings. The producers end with the process.
 final class OfficialChannels {
     private static final int COLD_THREADS = 128;
     /// A prime, so that these sends reach every queue.

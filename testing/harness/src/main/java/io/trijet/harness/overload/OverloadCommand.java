@@ -12,7 +12,6 @@ import io.trijet.harness.peer.PeerProduct;
 import io.trijet.harness.peer.RocketMqCluster;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
-/// `trijet bench overload`: shows what a cluster does when producers offer more than it can take.
 import io.trijet.tools.exit.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+/// `trijet bench overload`: shows what a cluster does when producers offer more than it can take.
 @Command(
         name = "overload",
         mixinStandardHelpOptions = true,

@@ -3,8 +3,6 @@ package io.trijet.harness.overload;
 
 import io.trijet.harness.bench.BenchReport;
 import io.trijet.protocol.text.TextTable;
-/// The results of `bench overload`; its JSON is the output of `-o json`. In the text, `?` is a figure that could not be
-/// measured, and `-` one that does not apply. Immutable.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+/// The results of `bench overload`; its JSON is the output of `-o json`. In the text, `?` is a figure that could not be
+/// measured, and `-` one that does not apply. Immutable.
 record OverloadReport(String command, List<Series> loads, BenchReport.Machine machine) {
     /// The steps of one load, on a cluster of its own.
     record Series(String load, String target, List<OverloadStep> steps) {}

@@ -7,13 +7,13 @@ import io.trijet.harness.rounds.Polling;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
-/// The steps of one load on one cluster. They end early when a node has exited. Used by one thread.
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+/// The steps of one load on one cluster. They end early when a node has exited. Used by one thread.
 final class OverloadRun {
 
     private static final Duration QUIET = Duration.ofSeconds(2);

@@ -2,10 +2,6 @@
 package io.trijet.harness.overload;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-/// The results of one step. An empty figure is unknown or does not apply.
-///
-/// `usefulPerSecond`: sends acknowledged within the timeout, or stored one-way sends. `exits`: the nodes that have
-/// exited, each with its last output. `elections`: new terms. `recovery`: only after an open loop.
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +10,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// The results of one step. An empty figure is unknown or does not apply.
+///
+/// `usefulPerSecond`: sends acknowledged within the timeout, or stored one-way sends. `exits`: the nodes that have
+/// exited, each with its last output. `elections`: new terms. `recovery`: only after an open loop.
 record OverloadStep(
         String name,
         Offer offer,

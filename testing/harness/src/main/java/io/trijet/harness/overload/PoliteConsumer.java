@@ -2,7 +2,6 @@
 package io.trijet.harness.overload;
 
 import io.trijet.tools.exit.ExitCode;
-/// An official push consumer of the polite producer's topic, which notes when each message first arrives. Thread-safe.
 import io.trijet.tools.exit.Failure;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 
+/// An official push consumer of the polite producer's topic, which notes when each message first arrives. Thread-safe.
 final class PoliteConsumer implements AutoCloseable {
     private final DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(PoliteProducer.TOPIC);
     private volatile Arrivals arrivals = new Arrivals(0, new ConcurrentHashMap<>());

@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.producer.Producer;
-/// An official synchronous producer with its own topic and connections, which pauses after each send. It uses the same
-/// protocol as the load.
 import org.apache.rocketmq.common.message.Message;
 
+/// An official synchronous producer with its own topic and connections, which pauses after each send. It uses the same
+/// protocol as the load.
 record PoliteProducer(Sender sender, Closeable client) implements AutoCloseable {
     static final String TOPIC = "polite";
 

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-/// Consecutive sends of the polite producer, numbered by their place in the list. Immutable.
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+/// Consecutive sends of the polite producer, numbered by their place in the list. Immutable.
 record PoliteSends(List<Sample> samples) {
     /// Latency is back to normal when it has stayed so for this long.
     static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(1);

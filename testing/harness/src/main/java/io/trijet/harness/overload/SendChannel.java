@@ -2,9 +2,9 @@
 package io.trijet.harness.overload;
 
 import java.io.Closeable;
-/// A producer or a connection, used by one thread during one round. It reports each send's outcome to that round.
 import java.io.IOException;
 
+/// A producer or a connection, used by one thread during one round. It reports each send's outcome to that round.
 interface SendChannel extends Closeable {
     /// Opens a channel for each round, and again when it has failed.
     interface Source {

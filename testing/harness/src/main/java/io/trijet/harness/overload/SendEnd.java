@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.java.exception.TooManyRequestsException;
-/// How a send ended for its client. `cause` is empty unless it failed.
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
@@ -14,6 +13,7 @@ import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 import org.apache.rocketmq.shaded.io.grpc.Status;
 import org.apache.rocketmq.shaded.io.grpc.StatusRuntimeException;
 
+/// How a send ended for its client. `cause` is empty unless it failed.
 record SendEnd(Kind kind, String cause) {
     static final SendEnd ACKNOWLEDGED = new SendEnd(Kind.ACKNOWLEDGED, "");
     static final SendEnd ONE_WAY = new SendEnd(Kind.ONE_WAY, "");

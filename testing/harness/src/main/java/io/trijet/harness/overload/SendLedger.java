@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-/// Records the outcome of every send of one offer in three bits. Times count from the start of the offer. Thread-safe.
 import java.util.stream.LongStream;
 
+/// Records the outcome of every send of one offer in three bits. Times count from the start of the offer. Thread-safe.
 final class SendLedger {
     /// The default of both official producers.
     static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);

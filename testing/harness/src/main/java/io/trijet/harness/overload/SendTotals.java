@@ -4,13 +4,13 @@ package io.trijet.harness.overload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 /// What became of the sends of one step.
 ///
 /// `offered`: passed to the official client, or written by the lean one. `dropped`: due, but never offered.
 /// `acknowledgedBySecond`: acknowledgements within the timeout, by the second of the step in which they arrived.
 /// `timedOut`: without an outcome within the timeout, including `acknowledgedLate` and `busyLate`. `slowestMillis`:
 /// among the sends that ended. `storage`: empty if the topic could not be read back.
-
 record SendTotals(
         long offered,
         long dropped,

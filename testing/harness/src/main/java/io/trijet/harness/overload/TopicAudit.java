@@ -5,7 +5,6 @@ import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.evidence.ReadBack;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.protocol.body.TopicStats;
-/// Finds out which sends a topic holds, by reading every message from its leader once. Used by one thread.
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
+/// Finds out which sends a topic holds, by reading every message from its leader once. Used by one thread.
 final class TopicAudit {
     private static final Duration SETTLES_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(250);

@@ -3,10 +3,10 @@ package io.trijet.harness.overload;
 
 import io.trijet.harness.machine.ProcessUsage;
 import java.util.Collection;
-/// Measures CPU time and stored messages from its creation on.
 import java.util.List;
 import java.util.Optional;
 
+/// Measures CPU time and stored messages from its creation on.
 final class UsageMeter {
     private final List<Long> nodes;
     private final List<Long> load;

@@ -3,7 +3,6 @@ package io.trijet.harness.overload;
 
 import io.trijet.harness.bench.BenchTarget;
 import io.trijet.harness.cluster.Leaders;
-/// What a step observes of the cluster under load. Another product has no elections or health checks to observe.
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.rounds.Polling;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
+/// What a step observes of the cluster under load. Another product has no elections or health checks to observe.
 record WatchedCluster(BenchTarget target) {
     private static final Duration SPREAD_WITHIN = Duration.ofSeconds(60);
     private static final Duration RESPONDS_WITHIN = Duration.ofSeconds(5);

@@ -3,7 +3,6 @@ package io.trijet.integration.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-/// A burst of asynchronous sends. It has the shared cluster to itself, because it would delay other tests' requests.
 
 import io.trijet.harness.bench.Topics;
 import io.trijet.harness.evidence.QueueName;
@@ -24,6 +23,7 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
+/// A burst of asynchronous sends. It has the shared cluster to itself, because it would delay other tests' requests.
 @Isolated
 final class BurstTest {
     private static final int MESSAGES = 20_000;

@@ -2,7 +2,6 @@
 package io.trijet.integration.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// `trijet bench overload` on real clusters.
 
 import io.trijet.harness.overload.OverloadCommand;
 import io.trijet.integration.cluster.Programs;
@@ -23,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+/// `trijet bench overload` on real clusters.
 @Tag("long")
 final class OverloadBenchTest {
     private static final String COMMAND = "./trijet bench overload";

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Every limit in `docs/limits.md` has a test with the tag `limit:KEY`, and every such tag has a row.
-
 final class EveryLimitIsTestedTest {
     private static final Pattern TAG = Pattern.compile("(?m)^ *@Tag\\(\"limit:([^\"]*)\"\\)");
     /// By the heading above a table.
