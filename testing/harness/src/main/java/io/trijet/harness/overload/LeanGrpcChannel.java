@@ -128,7 +128,11 @@ final class LeanGrpcChannel implements SendChannel {
     private void onConnectionFrame(int type, int flags, ByteBuffer payload) throws IOException {
         if (type == GOAWAY) throw new IOException("the server sent GOAWAY");
         if (type == WINDOW_UPDATE) windowBytes.addAndGet(payload.getInt());
-        if (type == PING && flags != ACK) reply(PING, ACK, payload.array());
+        if (type == PING && flags != ACK)
+            reply(
+                    PING,
+                    ACK,
+                    ByteBuffer.allocate(Long.BYTES).putLong(payload.getLong(0)).array());
         if (type == SETTINGS && flags != ACK) onSettings(payload);
         LockSupport.unpark(sender);
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 final class DelayedBacklogTest {
     private static final int MAX_PENDING = 10_000_000;
-    private static final Duration MAX_DELAY = Duration.ofHours(72);
+    private static final Duration MAX_DELAY = Duration.ofDays(3);
     private static final Duration SOON = Duration.ofMillis(100);
 
     @Test
