@@ -9,8 +9,14 @@ package io.trijet.shard.overload;
 public final class SendBacklog {
     static final long STANDING_NANOS = 1_000_000_000L;
 
-    /// Shedding ends after this time without a pause, or without a send that is in time.
+    /// Shedding ends after this time without a pause, or with nothing but late sends whose stamps are doubtful.
     static final long PATIENCE_NANOS = 3_000_000_000L;
+
+    /// It ends after this time without a send that is in time, whatever the stamps are: clocks also drift.
+    static final long MAX_ALL_LATE_NANOS = 30_000_000_000L;
+
+    /// Stamps of a client's threads may be out of order by this much. A clock advances by more during the patience.
+    private static final long SLACK_MILLIS = 500;
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -28,7 +34,10 @@ public final class SendBacklog {
     private State state = State.NONE;
     private long beganNanos;
     private long pausedNanos;
+    // The last send that was in time, and whether a stamp has since been older.
     private long inTimeNanos;
+    private long inTimeBornMillis;
+    private boolean hasGoneBack;
     // The node's clock minus the stamp of the send that waited least, and that stamp.
     private long leastLagMillis;
     private long leastLagBornMillis;
@@ -61,13 +70,27 @@ public final class SendBacklog {
         }
         if (state == State.GROWING && nowNanos - beganNanos >= STANDING_NANOS) {
             state = State.STANDING;
-            inTimeNanos = nowNanos;
+            noteInTime(bornMillis, nowNanos);
         }
         if (state != State.STANDING) return false;
         // Stamps that stand still or go back do not come from a clock.
         boolean isLate = bornMillis > leastLagBornMillis && lagMillis - leastLagMillis > maxWaitNanos / 1_000_000;
-        if (!isLate) inTimeNanos = nowNanos;
-        if (nowNanos - pausedNanos > PATIENCE_NANOS || nowNanos - inTimeNanos > PATIENCE_NANOS) state = State.NONE;
+        if (isLate) hasGoneBack |= bornMillis < inTimeBornMillis - SLACK_MILLIS;
+        else noteInTime(bornMillis, nowNanos);
+        if (isOver(bornMillis, nowNanos)) state = State.NONE;
         return isLate && state == State.STANDING;
+    }
+
+    private void noteInTime(long bornMillis, long nowNanos) {
+        inTimeNanos = nowNanos;
+        inTimeBornMillis = bornMillis;
+        hasGoneBack = false;
+    }
+
+    /// The next backlog is measured from the delay at its start, so ending too early would hide that delay.
+    private boolean isOver(long bornMillis, long nowNanos) {
+        boolean isDoubtful = hasGoneBack || bornMillis < inTimeBornMillis + SLACK_MILLIS;
+        return nowNanos - pausedNanos > PATIENCE_NANOS
+                || nowNanos - inTimeNanos > (isDoubtful ? PATIENCE_NANOS : MAX_ALL_LATE_NANOS);
     }
 }

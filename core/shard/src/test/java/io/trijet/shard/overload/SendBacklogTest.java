@@ -40,6 +40,14 @@ final class SendBacklogTest {
     }
 
     @Test
+    void shedding_goes_on_while_the_node_does_not_catch_up() {
+        assertThat(lateAt(millis -> Math.max(millis / 2, millis - 3_000), false))
+                .startsWith(3_100L)
+                .endsWith(9_900L)
+                .hasSize(69);
+    }
+
+    @Test
     void a_constant_stamp_is_ignored() {
         assertThat(lateAt(_ -> 0, false)).isEmpty();
     }
