@@ -31,6 +31,9 @@ final class ArchiveThresholdTest {
     /// In messages of 1 MiB. The newest 128 may still be in the log only.
     private static final int BELOW = 4_090, ABOVE = 4_400;
 
+    /// Retention keeps up with such steps. Deleting gigabytes of segments at once can block the event loop.
+    private static final int STEP = 512;
+
     @Test
     @Tag("limit:archive-after")
     void the_oldest_messages_move_to_the_archive_above_4_gib_and_stay_readable(@TempDir Path archive) throws Exception {
@@ -45,8 +48,11 @@ final class ArchiveThresholdTest {
             client.requireAccepted(createTopics(List.of(TopicConfig.of("audit", 1, Permission.READ_WRITE)
                     .withAttributes(new TreeMap<>(Map.of("+reserve.time", "720"))))));
 
-            send(client, 0, BELOW);
-            await("kept messages").until(() -> bytes(kept) > THRESHOLD_BYTES - 192 * MIB);
+            for (int from = 0; from < BELOW; from += STEP) {
+                int to = Math.min(from + STEP, BELOW);
+                send(client, from, to);
+                await("kept messages").until(() -> bytes(kept) > (to - 186L) * MIB);
+            }
             assertThat(bytes(archive)).isLessThan(MIB);
 
             send(client, BELOW, ABOVE);
