@@ -38,19 +38,22 @@ final class OverloadTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     @Tag("limit:max-send-wait")
-    void sends_are_acknowledged_in_time_or_busy_and_not_stored(int node) {
+    void under_lasting_overload_sends_are_acknowledged_in_time_or_busy_and_not_stored(int node) {
         var flood = connect(node);
         offer(flood, 2, 0);
         int atFirst = flood.acknowledged;
         offer(flood, 4, 0);
+        int untilSteady = flood.acknowledged;
+        int lateUntilSteady = flood.acknowledgedLate;
+        offer(flood, 2, 0);
 
-        assertThat(flood.acknowledged - atFirst).isGreaterThanOrEqualTo(2 * atFirst * 8 / 10);
+        assertThat(flood.acknowledged - untilSteady).isGreaterThanOrEqualTo(atFirst * 8 / 10);
         assertThat(new TestClient(cluster, cluster.node(node))
                         .sendMessage(FloodingClient.TOPIC, "polite")
                         .code())
                 .isZero();
         cluster.until(flood::isAnswered);
-        assertThat(flood.acknowledgedLate).isZero();
+        assertThat(flood.acknowledgedLate).isEqualTo(lateUntilSteady);
         assertThat(flood.closes).isEmpty();
         assertThat(flood.busy).isNotEmpty().allMatch(why -> why.contains("max-send-wait"));
         assertThat(cluster.node(node).count(BrokerMetric.SENDS_SHED)).isEqualTo(flood.busy.size());

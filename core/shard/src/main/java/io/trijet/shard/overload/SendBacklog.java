@@ -18,6 +18,11 @@ public final class SendBacklog {
     /// Stamps of a client's threads may be out of order by this much. A clock advances by more during the patience.
     private static final long SLACK_MILLIS = 500;
 
+    /// Late sends are served for this long before any is shed. A burst ends by itself, and its client may still wait
+    /// (as
+    /// in CoDel, RFC 8289).
+    static final long GRACE_NANOS = 2_500_000_000L;
+
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     /// A connection whose transport reports its backlog.
@@ -38,6 +43,8 @@ public final class SendBacklog {
     private long inTimeNanos;
     private long inTimeBornMillis;
     private boolean hasGoneBack;
+    private boolean isShedding;
+    private long lateNanos;
     // The node's clock minus the stamp of the send that waited least, and that stamp.
     private long leastLagMillis;
     private long leastLagBornMillis;
@@ -48,6 +55,7 @@ public final class SendBacklog {
             state = State.GROWING;
             beganNanos = nowNanos;
             leastLagMillis = UNKNOWN;
+            isShedding = false;
         }
         pausedNanos = nowNanos;
     }
@@ -61,7 +69,7 @@ public final class SendBacklog {
         return state != State.NONE;
     }
 
-    /// Takes the stamp of the next send, and returns whether it has waited for longer than `maxWaitNanos`.
+    /// Takes the stamp of the next send, and returns whether to shed it for having waited beyond `maxWaitNanos`.
     public boolean isLate(long bornMillis, long nowNanos, long maxWaitNanos) {
         long lagMillis = nowNanos / 1_000_000 - bornMillis;
         if (lagMillis < leastLagMillis) {
@@ -77,8 +85,19 @@ public final class SendBacklog {
         boolean isLate = bornMillis > leastLagBornMillis && lagMillis - leastLagMillis > maxWaitNanos / 1_000_000;
         if (isLate) hasGoneBack |= bornMillis < inTimeBornMillis - SLACK_MILLIS;
         else noteInTime(bornMillis, nowNanos);
+        updateShedding(isLate, nowNanos);
         if (isOver(bornMillis, nowNanos)) state = State.NONE;
-        return isLate && state == State.STANDING;
+        return isLate && isShedding && state == State.STANDING;
+    }
+
+    private void updateShedding(boolean isLate, long nowNanos) {
+        if (isLate) lateNanos = nowNanos;
+        if (isShedding) {
+            isShedding = nowNanos - lateNanos < STANDING_NANOS;
+        } else if (nowNanos - inTimeNanos > GRACE_NANOS) {
+            isShedding = true;
+            inTimeNanos = nowNanos;
+        }
     }
 
     private void noteInTime(long bornMillis, long nowNanos) {

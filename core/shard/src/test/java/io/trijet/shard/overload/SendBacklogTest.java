@@ -31,7 +31,7 @@ final class SendBacklogTest {
     @ParameterizedTest
     @ValueSource(longs = {0, -3_600_000, 3_600_000})
     void a_send_is_late_beyond_the_limit_whatever_the_clients_clock_shows(long skewMillis) {
-        assertThat(lateAt(millis -> skewMillis + millis / 2, false)).startsWith(3_100L);
+        assertThat(lateAt(millis -> skewMillis + millis / 2, false)).startsWith(5_600L);
     }
 
     @Test
@@ -42,9 +42,15 @@ final class SendBacklogTest {
     @Test
     void shedding_goes_on_while_the_node_does_not_catch_up() {
         assertThat(lateAt(millis -> Math.max(millis / 2, millis - 3_000), false))
-                .startsWith(3_100L)
+                .startsWith(5_600L)
                 .endsWith(9_900L)
-                .hasSize(69);
+                .hasSize(44);
+    }
+
+    @Test
+    void bursts_that_end_by_themselves_are_served() {
+        assertThat(lateAt(millis -> millis / 4_000 * 4_000 + millis % 4_000 / 100, false))
+                .isEmpty();
     }
 
     @Test
@@ -60,13 +66,13 @@ final class SendBacklogTest {
     @Test
     void a_clock_that_is_set_back_costs_three_seconds_at_most() {
         assertThat(lateAt(millis -> millis < 4_000 ? millis / 10 * 9 : millis - 3_000, false))
-                .startsWith(4_000L)
-                .endsWith(6_900L);
+                .startsWith(6_500L)
+                .endsWith(9_500L);
     }
 
     @Test
     void shedding_ends_with_the_pauses() {
-        lateAt(millis -> millis, false);
+        lateAt(millis -> millis / 2, false);
 
         assertThat(backlog.isLate(CLIENT_MILLIS + 10_000, 12_000_000_000L, MAX_WAIT_NANOS))
                 .isTrue();
