@@ -10,7 +10,9 @@ import java.util.function.BooleanSupplier;
 
 /// Sizes the reads from client sockets as Netty does, but keeps them tiny while the buffers exceed their limit. One
 /// pass of a loop could otherwise read a mebibyte from each of thousands of sockets before it frees anything.
-@SuppressWarnings("deprecation") // Netty's interface still declares the older kind of handle.
+///
+/// Netty's interface still declares a deprecated kind of handle.
+@SuppressWarnings("deprecation")
 final class ThrottledReads implements RecvByteBufAllocator {
     private static final int READS_PER_PASS = 16;
     private static final int THROTTLED_BYTES = 256;
