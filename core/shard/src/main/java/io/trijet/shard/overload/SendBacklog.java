@@ -19,8 +19,7 @@ public final class SendBacklog {
     private static final long SLACK_MILLIS = 500;
 
     /// Late sends are served for this long before any is shed. A burst ends by itself, and its client may still wait
-    /// (as
-    /// in CoDel, RFC 8289).
+    /// (as in CoDel, RFC 8289).
     static final long GRACE_NANOS = 2_500_000_000L;
 
     private static final long UNKNOWN = Long.MAX_VALUE;
