@@ -14,15 +14,23 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Sends and receives take at most two thirds of the share, so that the broker has memory to serve them. Other calls,
 /// such as acknowledgements, and those of a connection that holds little may use all of it and a small reserve. In both
 /// cases a connection is busy once it holds more than is still free, so there is always room for the next connection.
+///
+/// The share's other users can overdraw it by more than that reserve. The calls that keep consumers going therefore
+/// have
+/// a second one, on top of whatever the calls held when the first ran out.
 final class CallMemory {
     /// A few ordinary calls.
     private static final int LIGHT_BYTES = 8 << 10;
+
+    private static final long NO_CEILING = -1;
 
     private final MemoryBudget budget;
     private final MemoryAccount account;
     private final int loopCount;
     private final long reserveBytes;
     private final AtomicLong largeBytes = new AtomicLong();
+    /// What the calls may hold with the second reserve, while the first is used up.
+    private final AtomicLong ceilingBytes = new AtomicLong(NO_CEILING);
 
     /// The budgets that wait for their first large request, in order. Guarded by this object's lock.
     private final SequencedSet<MessageBudget> turns = new LinkedHashSet<>();
@@ -37,12 +45,14 @@ final class CallMemory {
     /// Whether a connection whose other calls hold so much may go on with a call of this method.
     boolean admits(Method method, long connectionBytes) {
         boolean isBulk = method == Method.SEND_MESSAGE || method == Method.RECEIVE_MESSAGE;
-        return connectionBytes < (isBulk && connectionBytes > LIGHT_BYTES ? freeBytes() : freeWithReserveBytes());
+        if (isBulk && connectionBytes > LIGHT_BYTES) return connectionBytes < freeBytes();
+        boolean isNewWork = method == Method.SEND_MESSAGE || method == Method.WATCH || method.isStream();
+        return connectionBytes < (isNewWork ? freeWithReserveBytes() : freeWithBothReservesBytes());
     }
 
     /// A rejected call takes memory too, until its client has read the rejection. True if that has gone too far.
     boolean isOverdrawnBy(long connectionBytes) {
-        return connectionBytes > LIGHT_BYTES && freeWithReserveBytes() < -reserveBytes;
+        return connectionBytes > LIGHT_BYTES && freeWithBothReservesBytes() < 0;
     }
 
     /// What is left for sends and receives.
@@ -57,8 +67,16 @@ final class CallMemory {
         return reserveBytes + Math.max(free, -account.heldBytes());
     }
 
+    private long freeWithBothReservesBytes() {
+        long free = freeWithReserveBytes();
+        if (free > 0) return free + reserveBytes;
+        long held = account.heldBytes();
+        return ceilingBytes.updateAndGet(ceiling -> ceiling == NO_CEILING ? held + reserveBytes : ceiling) - held;
+    }
+
     /// The calls grew, or shrank (negative).
     void add(long bytes) {
+        if (ceilingBytes.get() != NO_CEILING && freeWithReserveBytes() > 0) ceilingBytes.set(NO_CEILING);
         account.reserve(bytes);
     }
 

@@ -7,6 +7,7 @@ import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.session.call.Method;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CallMemoryTest {
@@ -36,16 +37,30 @@ final class CallMemoryTest {
     }
 
     @Test
-    void when_others_have_overfilled_the_share_acknowledgements_go_on_within_the_reserve() {
+    void when_others_have_overfilled_the_share_acknowledgements_go_on_within_the_reserves() {
         budget.open(MemoryShare.REQUESTS).set(budget.heapBytes());
         long held = 0;
         for (int i = 0; i < 100; i++) held += flood(Method.ACK_MESSAGE);
 
-        assertThat(held).isBetween(budget.heapBytes() / 101, budget.heapBytes() / 99);
-        assertThat(memory.isOverdrawnBy(held)).isFalse();
-        memory.add(held);
+        assertThat(held).isBetween(budget.heapBytes() / 51, budget.heapBytes() / 49);
         assertThat(memory.isOverdrawnBy(held)).isTrue();
         assertThat(memory.isOverdrawnBy(CALL_BYTES)).isFalse();
+    }
+
+    @Test
+    void consumers_go_on_each_time_that_sends_fill_the_share_and_others_overdraw_it() {
+        var others = budget.open(MemoryShare.REQUESTS);
+        for (int round = 0; round < 2; round++) {
+            flood(Method.SEND_MESSAGE);
+            others.set(budget.limitBytes(MemoryShare.REQUESTS));
+
+            assertThat(memory.admits(Method.SEND_MESSAGE, 0)).isFalse();
+            assertThat(memory.admits(Method.RECEIVE_MESSAGE, CALL_BYTES)).isTrue();
+            assertThat(List.of(Method.ACK_MESSAGE, Method.CHANGE_INVISIBLE_DURATION, Method.HEARTBEAT, Method.CHECK))
+                    .allMatch(method -> memory.admits(method, 1000 * CALL_BYTES));
+            assertThat(memory.isOverdrawnBy(1000 * CALL_BYTES)).isFalse();
+            others.set(0);
+        }
     }
 
     @Test
