@@ -124,6 +124,7 @@ public final class HeartbeatHandler implements Feature {
         switch (registry.heartbeat(exchange.connection(), client, heartbeat.withoutSubscriptions(), now)) {
             case Registration.TooMany(var why) -> {
                 context.meter().add(BrokerMetric.HEARTBEATS_REFUSED, 1);
+                renewKnownPart(exchange.connection(), client, heartbeat.withoutSubscriptions(), now);
                 exchange.reject(ResponseCode.SYSTEM_BUSY, why);
             }
             case Registration.Registered(var groupsChanged, boolean complete) -> {
@@ -136,6 +137,15 @@ public final class HeartbeatHandler implements Feature {
                         () -> exchange.answer(heartbeatAnswer(asksAgain)));
             }
         }
+    }
+
+    /// A client that cannot add a group or topic keeps the others. They take the versions of the rejected heartbeat,
+    /// because a pull is only served by its client's latest version.
+    private void renewKnownPart(Connection connection, Client rejected, boolean withoutSubscriptions, long nowNanos) {
+        var known = registry.client(connection);
+        if (known == null) return;
+        var renewal = registry.heartbeat(connection, rejected.limitedTo(known), withoutSubscriptions, nowNanos);
+        if (renewal instanceof Registration.Registered registered) report(registered.changed());
     }
 
     private static Response heartbeatAnswer(boolean subscriptionsChanged) {

@@ -134,6 +134,23 @@ final class RegistrationLimitsTest {
     }
 
     @Test
+    void a_client_that_cannot_add_a_subscription_keeps_and_updates_those_that_it_has() {
+        register(line, 1, 1, 1);
+        var others = memory(leader).open(MemoryShare.CLIENTS);
+        others.set(memory(leader).limitBytes(MemoryShare.CLIENTS));
+
+        for (int version = 2; version <= 6; version++) {
+            world.world.runFor(30 * ConsumerWorld.SECOND);
+            assertBusy(register(line, 2, 2, version), "memory budget for clients");
+        }
+
+        assertThat(copied().groups()).containsExactly("g0");
+        assertThat(copied().subscriptions("g0").values()).containsExactly(Subscription.ofTags("T0", "*", 6));
+        others.set(0);
+        assertThat(register(line, 2, 2, 6).code()).isZero();
+    }
+
+    @Test
     void replies_that_their_requester_does_not_confirm_wait_within_the_budget() {
         register(line, 1, 1, 1);
         var producers = memory(leader).open(MemoryShare.REQUESTS);

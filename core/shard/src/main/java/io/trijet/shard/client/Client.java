@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// One registered client, as its latest heartbeat described it: its producer groups, and its membership in each
 /// consumer group, by group name. Every heartbeat carries the full state. It has a `signer` if its node enforces
@@ -64,6 +65,27 @@ public record Client(
 
     Client withMemberships(SortedMap<String, ConsumerRegistration> others) {
         return new Client(id, address, language, version, producerGroups, others, signer);
+    }
+
+    /// This client without the groups and topics that `known` does not have.
+    public Client limitedTo(Client known) {
+        var producers = new TreeSet<>(producerGroups);
+        producers.retainAll(known.producerGroups);
+        var consumers = new TreeMap<String, ConsumerRegistration>();
+        memberships.forEach((group, membership) -> {
+            var before = known.memberships.get(group);
+            if (before != null) consumers.put(group, withTopicsOf(before, membership));
+        });
+        return withGroups(producers, consumers);
+    }
+
+    private static ConsumerRegistration withTopicsOf(ConsumerRegistration known, ConsumerRegistration consumer) {
+        var topics = known.subscriptions().stream().map(Subscription::topic).collect(Collectors.toSet());
+        var subscriptions = consumer.subscriptions().stream()
+                .filter(subscription -> topics.contains(subscription.topic()))
+                .toList();
+        return new ConsumerRegistration(
+                consumer.group(), consumer.type(), consumer.model(), consumer.from(), subscriptions);
     }
 
     /// What it counts toward `max-registered-bytes`: its memory if it shared nothing.
