@@ -11,6 +11,7 @@ import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
+import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.session.call.Times;
@@ -19,11 +20,16 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What version 5 consumers make a node hold, and what they get at its memory budget.
 final class ConsumerMemoryTest {
@@ -108,22 +114,90 @@ final class ConsumerMemoryTest {
         assertThat(codeOf(beginReceive(32))).isEqualTo(Code.OK);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1000})
+    void a_client_keeps_its_stream_and_registration_if_either_has_no_room_for_a_subscription(int freeBytes) {
+        var stream = new TestClient(cluster, 1, "growing").stream(TestClient.consumer(ClientType.PUSH_CONSUMER));
+        var more = TelemetryCommand.newBuilder()
+                .setSettings(TestClient.subscriber(ClientType.PUSH_CONSUMER, "further"))
+                .build();
+        var others = fill(MemoryShare.CLIENTS);
+        others.release(freeBytes);
+
+        stream.request(more);
+
+        assertThat(cluster.clients(1)).contains("growing");
+        assertThat(stream.isEnded()).isFalse();
+        assertThat(memory.rejectionCount(MemoryShare.CLIENTS)).isPositive();
+        others.set(0);
+        stream.request(more);
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.node(1).broker().parts().clients().memberships().subscriptions(TestClient.GROUP))
+                .containsKey("further");
+    }
+
     @Test
-    void compressed_messages_without_room_come_again_and_the_attempt_does_not_count() throws IOException {
+    void a_client_without_a_stream_keeps_its_registration_if_a_subscription_has_no_room() {
+        var growing = new TestClient(cluster, 1, "growing");
+        growing.heartbeat();
+        fill(MemoryShare.CLIENTS).release(100);
+
+        growing.receive();
+
+        assertThat(cluster.clients(1)).contains("growing");
+        assertThat(memory.rejectionCount(MemoryShare.CLIENTS)).isPositive();
+    }
+
+    @Test
+    void at_the_budget_a_consumer_with_many_tags_gets_the_messages_that_are_there() {
+        producer.send(TOPIC, properties -> properties.setTag("paid"));
+        fill(MemoryShare.POLLS);
+        var request = TestClient.receiving(TOPIC);
+        request.getFilterExpressionBuilder().setExpression("other||".repeat(100) + "paid");
+
+        assertThat(consumer.receive(request)).hasSize(1);
+    }
+
+    /// A tenth of each body cannot be compressed.
+    private void sendCompressed(int count, int bodyBytes) throws IOException {
+        var noise = new byte[bodyBytes / 10];
+        new Random(1).nextBytes(noise);
         var zipped = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(zipped)) {
-            out.write(new byte[300_000]);
+            out.write(Arrays.copyOf(noise, bodyBytes));
         }
         var fields = Fields.of("a", "p", "b", TOPIC, "c", "TBW102", "d", "1", "e", "0", "f", "1", "g", "1", "h", "0");
-        for (int i = 0; i < 24; i++)
+        for (int i = 0; i < count; i++)
             cluster.ask(0, RequestCode.SEND_MESSAGE_V2, fields, MemorySegment.ofArray(zipped.toByteArray()));
+    }
+
+    @Test
+    void small_compressed_responses_share_a_pass_of_the_loop_although_producers_have_filled_the_share()
+            throws IOException {
+        sendCompressed(100, 5000);
+        fill(MemoryShare.REQUESTS);
+
+        var receives = Stream.generate(() -> beginReceive(1)).limit(100).toList();
+        var progress = new HashSet<Long>();
+        cluster.await(() -> {
+            progress.add(receives.stream().filter(RecordedCall::isEnded).count());
+            return progress.contains(100L);
+        });
+
+        assertThat(receives.stream().map(this::codeOf)).containsOnly(Code.OK);
+        assertThat(progress).as("passes with responses").hasSizeLessThan(20);
+    }
+
+    @Test
+    void compressed_messages_without_room_come_again_and_the_attempt_does_not_count() throws IOException {
+        sendCompressed(24, 300_000);
         var producers = fill(MemoryShare.REQUESTS);
         var receives = Stream.generate(() -> beginReceive(2)).limit(12).toList();
         assertThat(receives.stream().map(this::codeOf)).containsOnly(Code.OK, Code.TOO_MANY_REQUESTS);
         var all = new ArrayList<Message>();
         for (var receive : receives) if (codeOf(receive) == Code.OK) all.addAll(consumer.messages(receive));
         cluster.pass(Duration.ofSeconds(2));
-        all.addAll(consumer.receive());
+        for (var more = consumer.receive(); !more.isEmpty(); more = consumer.receive()) all.addAll(more);
         assertThat(all)
                 .hasSize(24)
                 .allMatch(each -> each.getBody().size() == 300_000

@@ -7,6 +7,7 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
@@ -79,6 +80,7 @@ final class Session implements SessionConnection {
     private Caller caller;
     private Heartbeat heartbeat;
     private long registeredNanos;
+    private boolean wasRegistered;
     private long streamsBytes;
     private long reservedBytes;
 
@@ -106,6 +108,11 @@ final class Session implements SessionConnection {
     long bytesOf(Call call) {
         var stream = streams.get(call);
         return stream == null ? 0 : stream.bytes;
+    }
+
+    /// The settings of this stream, if it is one of this session's.
+    Optional<Settings> settingsOf(Call call) {
+        return Optional.ofNullable(streams.get(call)).map(stream -> stream.wanted);
     }
 
     private void account() {
@@ -174,8 +181,15 @@ final class Session implements SessionConnection {
                 this,
                 result -> lane.post(() -> {
                     pending.remove(waiting);
+                    wasRegistered |= result.code() == ResponseCode.SUCCESS;
                     waiting.accept(result);
                 }));
+    }
+
+    /// Whether the session goes on after this result of `register`. A busy broker keeps what was registered before, and
+    /// a later heartbeat adds the rest.
+    boolean survives(Result result) {
+        return result.code() == ResponseCode.SUCCESS || (wasRegistered && result.code() == ResponseCode.SYSTEM_BUSY);
     }
 
     void received(TelemetryCommand response) {

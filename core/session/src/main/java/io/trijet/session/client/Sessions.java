@@ -86,7 +86,7 @@ public final class Sessions {
             call.reject(Code.UNRECOGNIZED_CLIENT_TYPE, "unknown client type " + wanted.getClientTypeValue());
         else if (!wanted.hasPublishing() && !wanted.hasSubscription())
             call.reject(Code.BAD_REQUEST, "there is no publishing or subscription data in settings");
-        else if (!hasRoom(wanted, call)) call.reject(Code.TOO_MANY_REQUESTS, memory.reject());
+        else if (!hasRoom(wanted, call)) rejectGrowth(call);
         else settle(wanted, call);
     }
 
@@ -95,6 +95,15 @@ public final class Sessions {
         var session = byClient.get(call.caller().client());
         long growth = Session.streamBytes(call, wanted) - (session == null ? 0 : session.bytesOf(call));
         return growth <= 0 || memory.hasRoom(growth);
+    }
+
+    /// An error would end the stream, and with it the session. So a stream that has settings keeps them, until its
+    /// client repeats the new ones.
+    private void rejectGrowth(Call call) {
+        var why = memory.reject();
+        Optional.ofNullable(byClient.get(call.caller().client()))
+                .flatMap(session -> session.settingsOf(call))
+                .ifPresentOrElse(known -> settle(known, call), () -> call.reject(Code.TOO_MANY_REQUESTS, why));
     }
 
     private void received(TelemetryCommand response, Call call) {
@@ -117,14 +126,14 @@ public final class Sessions {
     /// A new stream waits for a node that does not serve yet, because some clients would not reopen it for minutes.
     private void settled(Session session, Session.Stream stream, Result result) {
         var call = stream.call;
-        var outcome = result.code() == ResponseCode.SUCCESS && session.hasEnded() ? ENDED : result;
+        var outcome = session.survives(result) && session.hasEnded() ? ENDED : result;
         if (outcome.code() == ResponseCode.SERVICE_NOT_AVAILABLE && call.leftNanos() > LOOK_NANOS) {
             call.after(LOOK_NANOS, () -> {
                 if (!call.isOver()) settle(stream.wanted, call);
             });
             return;
         }
-        if (outcome.code() == ResponseCode.SUCCESS) sendSettings(stream);
+        if (session.survives(outcome)) sendSettings(stream);
         else call.reject(status(outcome));
         call.readNext();
     }
@@ -247,7 +256,7 @@ public final class Sessions {
 
     private void register(Session session, Caller caller, Consumer<Result> then) {
         session.register(broker, caller, result -> {
-            if (result.code() != ResponseCode.SUCCESS && !session.hasStream()) end(session);
+            if (!session.survives(result) && !session.hasStream()) end(session);
             then.accept(result);
         });
     }
@@ -256,7 +265,7 @@ public final class Sessions {
     /// order. A receive waits until its deadline. A stream keeps waiting: some clients would not reopen it.
     private void registerAndAwaitGroup(Session session, Call call, Consumer<Result> then) {
         register(session, call.caller(), result -> {
-            if (result.code() != ResponseCode.SUCCESS || !awaitsGroup(session)) then.accept(result);
+            if (!session.survives(result) || !awaitsGroup(session)) then.accept(result);
             else
                 lane.after(LOOK_NANOS, () -> {
                     boolean isLate = !call.method().isStream() && call.leftNanos() < LOOK_NANOS;

@@ -13,8 +13,14 @@ import java.util.concurrent.TimeUnit;
 /// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
 /// lane.
 final class DecompressionQueue {
-    /// So many responses may wait even if producers have used up the share.
+    /// So many responses, or so many bytes, may wait even if producers have used up the share.
     private static final int ASSURED_COUNT = 4;
+
+    private static final int ASSURED_BYTES = 256 << 10;
+    /// The work of one pass of the lane: a few milliseconds, like the requests of that pass.
+    private static final int PASS_BYTES = 1 << 20;
+    /// What a step counts besides.
+    private static final int STEP_OVERHEAD_BYTES = 8 << 10;
     /// The messages' invisible time runs while they wait.
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -32,24 +38,33 @@ final class DecompressionQueue {
     /// Returns the reason if there is no room. Otherwise `whenDone` runs once the response is complete, is no longer
     /// wanted, or has waited too long.
     Optional<String> add(ReceiveResponse response, Runnable whenDone) {
-        if (entries.size() >= ASSURED_COUNT && !memory.hasRoom(response.roughBytes()))
-            return Optional.of(memory.reject());
+        boolean isAssured = entries.size() < ASSURED_COUNT || memory.heldBytes() < ASSURED_BYTES;
+        if (!isAssured && !memory.hasRoom(response.roughBytes())) return Optional.of(memory.reject());
         memory.reserve(response.roughBytes());
-        if (entries.isEmpty()) lane.yieldThen(this::step);
+        if (entries.isEmpty()) lane.yieldThen(this::pass);
         entries.add(new Entry(response, lane.nanos() + MAX_WAIT_NANOS, whenDone));
         return Optional.empty();
     }
 
-    private void step() {
+    private void pass() {
+        long workBytes = 0;
+        while (workBytes < PASS_BYTES && !entries.isEmpty()) workBytes += step();
+        if (!entries.isEmpty()) lane.yieldThen(this::pass);
+    }
+
+    /// Returns its work. The first step of a response counts the stored bytes too: some bodies may not be compressed.
+    private long step() {
         var first = entries.getFirst();
         var response = first.response;
         var call = response.receive().call();
-        boolean isLate = response.messages().isEmpty() && lane.nanos() - first.deadlineNanos > 0;
+        boolean isFirstStep = response.messages().isEmpty();
+        boolean isLate = isFirstStep && lane.nanos() - first.deadlineNanos > 0;
         boolean goesOn = response.isWanted() && !isLate;
-        memory.release(response.roughBytes());
+        long heldBytes = response.roughBytes();
+        memory.release(heldBytes);
         if (goesOn) call.guard(response::step);
         if (goesOn && !response.isComplete()) memory.reserve(response.roughBytes());
         else call.guard(entries.remove().whenDone);
-        if (!entries.isEmpty()) lane.yieldThen(this::step);
+        return STEP_OVERHEAD_BYTES + response.roughBytes() - (isFirstStep ? 0 : heldBytes);
     }
 }

@@ -33,6 +33,8 @@ public final class Receiving {
 
     /// Without room in the memory budget, a receive up to this size still gets the messages that are there.
     private static final int SMALL_BYTES = 4 << 10;
+    /// So do larger ones, until they overdraw the share by this much.
+    private static final int OVERDRAFT_BYTES = 1 << 20;
 
     /// Consumers that have all of this in common may see the same.
     private record WatchKey(String group, String topic, String user, String host) {}
@@ -93,7 +95,8 @@ public final class Receiving {
         if (receive.request().getAutoRenew()) renewals.asked(receive);
         long bytes = receive.roughBytes();
         boolean mayWait = memory.hasRoom(bytes);
-        var rejection = mayWait || bytes <= SMALL_BYTES ? renewals.rejection(receive) : Optional.of(memory.reject());
+        boolean mayLook = bytes <= SMALL_BYTES || memory.hasRoom(bytes - OVERDRAFT_BYTES);
+        var rejection = mayLook ? renewals.rejection(receive) : Optional.of(memory.reject());
         if (rejection.isPresent()) {
             call.reject(Code.TOO_MANY_REQUESTS, rejection.get());
             return;
