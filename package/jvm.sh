@@ -159,7 +159,8 @@ size_node() {
   local heap=${TRIJET_NODE_HEAP:-} options= mib
   if [ -z "$heap" ]; then
     heap=$(heap_for_node "$@")
-    options=$(direct_memory_for "-Xmx$heap")-Xmx$heap
+    # A watchdog finds these three options by their order (ChosenHeap).
+    options="$(direct_memory_for "-Xmx$heap")-Xmx$heap -Dtrijet.heap.ceiling=$(($(machine_mebibytes) / 2))m"
   fi
   case $heap in *[gG]) mib=$((${heap%?} * 1024)) ;; *[mM]) mib=${heap%?} ;; *) mib=$((${heap%?} / 1024)) ;; esac
   if ! names_collector "$TRIJET_NODE_OPTIONS" && [ "$mib" -ge 1024 ] && [ "$(machine_processors)" -ge 4 ]; then

@@ -32,11 +32,12 @@ final class ParentProcess implements Watchdog.Nodes {
     private static final Duration DIES_WITHIN = Duration.ofSeconds(5);
 
     private final String name;
-    private final List<String> command;
+
     private final Path data;
     private final URI live;
     private final LivenessProbe probe = new LivenessProbe();
     private final ReentrantLock lock = new ReentrantLock();
+    private List<String> command;
     private volatile Optional<Process> child = Optional.empty();
     private volatile boolean isLeaving;
 
@@ -80,7 +81,22 @@ final class ParentProcess implements Watchdog.Nodes {
             var pause = RestartRule.pause(quickDeaths);
             LOG.error("node died, restarting it node={} exit={} pauseMillis={}", name, code, pause.toMillis());
             Thread.sleep(pause);
+            ChosenHeap.in(command).ifPresent(this::fitToState);
             line = after(code);
+        }
+    }
+
+    /// The state may have outgrown the heap since the launcher measured it.
+    private void fitToState(ChosenHeap heap) {
+        try {
+            long needed = StoredState.heapMebibytes(data);
+            var raised = heap.raisedTo(needed);
+            if (!raised.equals(command))
+                LOG.warn("heap raised for the stored state node={} neededMiB={}", name, needed);
+            command = raised;
+        } catch (IOException | RuntimeException e) {
+            // The node reports what is wrong with its data.
+            LOG.warn("stored state cannot be measured node={} why=\"{}\"", name, e.toString());
         }
     }
 

@@ -59,6 +59,14 @@ final class NodeOptionsTest {
     }
 
     @Test
+    void a_watchdog_may_raise_only_a_heap_that_the_launcher_chose() throws Exception {
+        assertThat(String.join(" ", checkout.run(Map.of(), "server").lines()))
+                .containsPattern("-XX:MaxDirectMemorySize=[0-9]+m -Xmx[0-9]+m -Dtrijet.heap.ceiling=[0-9]+m ");
+        assertThat(checkout.run(Map.of("TRIJET_NODE_HEAP", "2g"), "server").output())
+                .doesNotContain("ceiling");
+    }
+
+    @Test
     void whoever_starts_nodes_is_given_their_heap_and_keeps_its_own() throws Exception {
         var run = checkout.run(Map.of("TRIJET_NODE_HEAP", "2g"), "up");
         assertThat(run.lines())
