@@ -4,8 +4,10 @@ package io.trijet.storage;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
@@ -67,6 +69,13 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
             node = order < 0 ? node.left : node.right;
         }
         return null;
+    }
+
+    /// The values of the keys in `[first, end)`, in order. For a short range it is much cheaper than `subMap`.
+    public List<V> valuesBetween(K first, K end) {
+        var values = new ArrayList<V>();
+        Node.collect(root, first, end, values);
+        return values;
     }
 
     /// The least key that is not below this one; null if there is none.
@@ -195,6 +204,16 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
             var node = tree;
             while (node.left != null) node = node.left;
             return node;
+        }
+
+        static <K extends Comparable<? super K>, V> void collect(
+                @Nullable Node<K, V> tree, K first, K end, List<V> values) {
+            if (tree == null) return;
+            boolean isFromFirst = tree.key.compareTo(first) >= 0;
+            boolean isBelowEnd = tree.key.compareTo(end) < 0;
+            if (isFromFirst) collect(tree.left, first, end, values);
+            if (isFromFirst && isBelowEnd) values.add(tree.value);
+            if (isBelowEnd) collect(tree.right, first, end, values);
         }
 
         /// The next `count` entries.

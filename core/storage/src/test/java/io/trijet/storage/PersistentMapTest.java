@@ -41,6 +41,8 @@ class PersistentMapTest {
                 case 3 -> {
                     int end = key + chance.nextInt(100);
                     assertThat(map.subMap(key, end)).isEqualTo(expected.subMap(key, end));
+                    assertThat(map.valuesBetween(key, end))
+                            .isEqualTo(new ArrayList<>(expected.subMap(key, end).values()));
                     assertThat(map.headMap(key)).isEqualTo(expected.headMap(key));
                     assertThat(map.tailMap(key)).isEqualTo(expected.tailMap(key));
                 }

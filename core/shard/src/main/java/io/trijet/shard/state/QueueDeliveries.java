@@ -132,7 +132,7 @@ public final class QueueDeliveries {
     /// Those that may have a message in `[from, end)`.
     private List<Delivery> near(long from, long end) {
         if (from >= unusedFrom) return List.of();
-        return List.copyOf(byOffset.subMap(from - Delivery.MAX + 1, end).values());
+        return byOffset.valuesBetween(from - Delivery.MAX + 1, end);
     }
 
     private QueueDeliveries put(Delivery delivery) {
