@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -74,7 +75,7 @@ final class StateBudgetTest {
     }
 
     @Test
-    void a_failing_group_gets_half_of_the_smallest_replica_and_others_go_on() {
+    void a_failing_group_gets_three_quarters_of_the_smallest_replica_and_others_go_on() {
         start(SMALL_HEAP);
         var first = withBacklog(0);
         var second = withBacklog(1);
@@ -83,8 +84,8 @@ final class StateBudgetTest {
         second.popUntilBusy("failing");
 
         assertThat(busy(first.pop("failing"))).contains("group failing", "memory budget for state", "node n2");
-        assertThat(used(2)).isBetween(LIMIT * 2 / 5, LIMIT / 2).isEqualTo(used(0));
-        assertThat(first.popUntilBusy("healthy")).hasSizeGreaterThan(400);
+        assertThat(used(2)).isBetween(LIMIT * 3 / 4, LIMIT * 4 / 5).isEqualTo(used(0));
+        assertThat(first.popUntilBusy("healthy")).hasSizeGreaterThan(150);
     }
 
     @Test
@@ -93,7 +94,8 @@ final class StateBudgetTest {
         start(SMALL_HEAP);
         var clients = List.of(withBacklog(0), withBacklog(1), withBacklog(2));
 
-        for (int group = 0; group < 7; group++) clients.get(group % 3).popUntilBusy("failing-" + group);
+        // On so small a heap, the first pop of each further group takes a fifth of the reserve.
+        for (int group = 0; group < 5; group++) clients.get(group % 3).popUntilBusy("failing-" + group);
 
         assertThat(used(2)).isBetween(LIMIT * 4 / 5, LIMIT);
         var client = clients.getFirst();
@@ -140,6 +142,63 @@ final class StateBudgetTest {
         assertThat(used(2)).isLessThan(LIMIT * 2 / 3);
         done(client.commit("pulling", 1));
         done(client.sendHalf());
+    }
+
+    @Test
+    void a_request_mode_is_stored_only_for_a_valid_group_name() {
+        start(SMALL_HEAP);
+        var client = client(0);
+        client.send(1);
+
+        for (var group : List.of("g".repeat(121), "two words")) {
+            assertThat(client.setMode(group, "POP").code()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+            done(client.setMode(group, "PULL"));
+        }
+        done(client.setMode("g".repeat(120), "POP"));
+    }
+
+    @Test
+    @Tag("long")
+    void a_replica_moves_to_a_node_only_if_its_heap_can_hold_the_state() {
+        cluster = cluster(4);
+        var list = threeReplicas();
+        var small = cluster.nodes.stream()
+                .filter(node -> !list.keeps(1, node.config.self()))
+                .findFirst()
+                .orElseThrow();
+        small.machine.heap(SMALL_HEAP);
+        cluster.start();
+        cluster.pass(REPORTED);
+        assertThat(change(list)).isEmpty();
+        cluster.pass(Duration.ofSeconds(15));
+        var client = withBacklog(1);
+        for (int popped = 0; popped < BACKLOG; popped += 32) done(client.pop("g"));
+        cluster.pass(REPORTED);
+        var without = list.with(list.votersOf(1).stream().sorted().toList().getLast(), NodeList.Role.LEAVING);
+
+        assertThat(change(without).orElseThrow())
+                .startsWith(small.config.self().name())
+                .contains("TRIJET_NODE_HEAP=2m");
+
+        restart(cluster.nodes.indexOf(small), 2 * SMALL_HEAP);
+        assertThat(change(without)).isEmpty();
+    }
+
+    private NodeList threeReplicas() {
+        var addresses = new LinkedHashMap<NodeId, Address>();
+        for (var node : cluster.nodes)
+            addresses.put(
+                    node.config.self(), new Address(node.config.own().broker().host(), 10_912));
+        return NodeList.formed(addresses)
+                .after(addresses.keySet(), new TreeMap<>(), Set.of())
+                .withReplicationFactor(3, 3);
+    }
+
+    private Optional<String> change(NodeList list) {
+        var rejections = new ArrayList<Optional<String>>();
+        cluster.node(0).broker().changeNodes(list, rejections::add);
+        cluster.until(() -> !rejections.isEmpty());
+        return rejections.getFirst();
     }
 
     private void failUntilDeadLettered(StateClient client, StateClient.Held message) {
@@ -227,15 +286,8 @@ final class StateBudgetTest {
     @Tag("long")
     void a_leader_counts_a_replicas_broker_names_of_which_it_has_no_replica_itself() {
         cluster = cluster(5);
-        var members = new LinkedHashMap<NodeId, Address>();
-        for (var node : cluster.nodes) {
-            node.machine.heap(16 * SMALL_HEAP);
-            members.put(
-                    node.config.self(), new Address(node.config.own().broker().host(), 10_912));
-        }
-        var list = NodeList.formed(members)
-                .after(members.keySet(), new TreeMap<>(), Set.of())
-                .withReplicationFactor(3, 3);
+        for (var node : cluster.nodes) node.machine.heap(16 * SMALL_HEAP);
+        var list = threeReplicas();
         var both = cluster.nodes.stream()
                 .filter(node -> list.keeps(1, node.config.self()) && list.keeps(2, node.config.self()))
                 .findFirst()

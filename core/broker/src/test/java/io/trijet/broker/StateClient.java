@@ -72,6 +72,11 @@ record StateClient(TestClient client, String broker) {
         return client.ask(RequestCode.LOCK_BATCH_MQ, Fields.NONE, TestClient.bytes(json));
     }
 
+    Frame setMode(String group, String mode) {
+        var json = "{\"consumerGroup\":\"%s\",\"topic\":\"T\",\"mode\":\"%s\"}".formatted(group, mode);
+        return client.ask(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, TestClient.bytes(json));
+    }
+
     Frame reset(String group) {
         return ask(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Assignment.RequestMode;
@@ -21,11 +23,13 @@ public final class RequestModes {
     private final StateMachine machine;
     private final StateProposals changes;
     private final FeatureLevel level;
+    private final Limits limits;
 
-    public RequestModes(StateMachine machine, StateProposals changes, FeatureLevel level) {
+    public RequestModes(StateMachine machine, StateProposals changes, FeatureLevel level, Limits limits) {
         this.machine = machine;
         this.changes = changes;
         this.level = level;
+        this.limits = limits;
     }
 
     boolean pops(String group, String topic) {
@@ -33,12 +37,15 @@ public final class RequestModes {
         return RequestMode.POP.name().equals(mode);
     }
 
+    /// Any name can be set to pull, which removes an entry that an earlier version accepted.
     void set(RequestModeSetting setting, Exchange exchange) {
         var key = key(setting.group(), setting.topic());
         var tooEarly = level.rejection(FeatureLevel.POP, "POP consumers");
+        var fault = NameRules.groupFault(setting.group(), limits);
         if (setting.mode() == RequestMode.PULL)
             changes.make(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());
         else if (tooEarly.isPresent()) exchange.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
+        else if (fault.isPresent()) exchange.reject(ResponseCode.INVALID_PARAMETER, fault.get());
         else
             changes.make(
                     new StateChange.KeyValuePut(NAMESPACE, key, setting.mode().name()), exchange, Response.ok());

@@ -15,6 +15,7 @@ import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateChange.NodesListed;
+import io.trijet.shard.state.StateMemory;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,11 +30,13 @@ public final class ClusterMembers implements Feature {
     private final ShardContext context;
     private final ClusterLog parts;
     private final DiskReports disks;
+    private final StateMemory memory;
 
-    public ClusterMembers(ShardContext context, ClusterLog parts, DiskReports disks) {
+    public ClusterMembers(ShardContext context, ClusterLog parts, DiskReports disks, StateMemory memory) {
         this.context = context;
         this.parts = parts;
         this.disks = disks;
+        this.memory = memory;
     }
 
     @Override
@@ -137,6 +140,7 @@ public final class ClusterMembers implements Feature {
                 .or(() -> NodeListRule.replicationFactor(next, config.added().count(next)))
                 .or(() -> NodeListRule.stillVoting(
                         next, context.name(), parts.replication().view().voters()))
-                .or(() -> disks.usage().objection(before, next));
+                .or(() -> disks.usage().objection(before, next))
+                .or(() -> memory.objection(before, next));
     }
 }

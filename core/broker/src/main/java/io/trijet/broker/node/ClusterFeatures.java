@@ -95,8 +95,8 @@ final class ClusterFeatures {
     }
 
     static ClusterMembers clusterMembers(ShardServices services) {
-        return new ClusterMembers(
-                services.context(), log(services), services.node().cluster().disks());
+        var cluster = services.node().cluster();
+        return new ClusterMembers(services.context(), log(services), cluster.disks(), cluster.memory());
     }
 
     private static ClusterLog log(ShardServices services) {

@@ -121,7 +121,11 @@ final class ConsumerFeatures {
                         new ClusterTopics(config, state.catalog()),
                         known,
                         peers,
-                        new RequestModes(state.machine(), state.changes(), level)),
+                        new RequestModes(
+                                state.machine(),
+                                state.changes(),
+                                level,
+                                context.config().settings().protocol())),
                 new GroupAdministration(config, state.machine(), state.changes(), groups, deletions, level),
                 new ClientQueries(context.clock(), registry, known, peers));
     }

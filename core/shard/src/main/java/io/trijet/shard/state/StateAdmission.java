@@ -18,6 +18,9 @@ public final class StateAdmission {
     /// A backlog below this fraction of the share is small: about 600 messages at the default heap.
     private static final int SMALL_FRACTION = 1024;
 
+    /// A consumer group's unacknowledged messages may take so many times what they leave free for other large backlogs.
+    private static final int HELD_PER_FREE = 7;
+
     private final StateMemory memory;
     private final int shard;
 
@@ -31,11 +34,11 @@ public final class StateAdmission {
         return free(memory.room(shard), 1);
     }
 
-    /// Whether the group may pop new messages. It may hold as much as it leaves free for the others.
+    /// Whether the group may pop new messages.
     public boolean admitsPop(String group) {
         var room = memory.room(shard);
         if (!isSmall(memory.state(shard).deliveryBytes(group), room))
-            return memory.deliveryBytes(group) < free(room, 2);
+            return memory.deliveryBytes(group) < HELD_PER_FREE * free(room, 2);
         return free(room, 1) > 0 || memory.backlogCount() < SMALL_FRACTION / RESERVE_FRACTION;
     }
 

@@ -6,8 +6,11 @@ import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.NodeList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A node's account of the replicated state of all its shards, and what it knows of the other nodes' room for it.
@@ -49,6 +52,10 @@ public final class StateMemory {
         volatile long reportedBytes;
 
         long notifiedBytes;
+
+        long knownBytes() {
+            return Math.max(bytes, reportedBytes);
+        }
     }
 
     public StateMemory(NodeConfig config, MemoryBudget budget) {
@@ -125,7 +132,7 @@ public final class StateMemory {
         long held = 0;
         for (int shard = 0; shard < config.shards().size(); shard++) {
             var part = parts.get(shard);
-            bytes += isKept(shard) ? Math.max(part.bytes, part.reportedBytes) : part.bytes;
+            bytes += isKept(shard) ? part.knownBytes() : part.bytes;
             held += part.state.heldBytes() + part.transactionBytes;
         }
         return new StateSize(bytes, held);
@@ -146,9 +153,31 @@ public final class StateMemory {
         return least;
     }
 
+    /// Why a node cannot hold the state of the replicas that `next` adds to its own; empty if all can. A node that is
+    /// not a member yet has reported no limit, and passes.
+    public Optional<String> objection(NodeList before, NodeList next) {
+        var limits = new TreeMap<>(Map.of(config.self(), limitBytes()));
+        for (var peer : peers) limits.put(peer.node, peer.limitBytes);
+        for (var limit : limits.entrySet()) {
+            var node = limit.getKey();
+            long bytes = placedBytes(next, node);
+            if (next.isPresent(node) && bytes > Math.max(limit.getValue(), placedBytes(before, node)))
+                return Optional.of(node + " would have more replicated state than its heap can hold: restart it with"
+                        + " TRIJET_NODE_HEAP=" + StateSize.heapMebibytes(bytes) + "m, or add nodes first");
+        }
+        return Optional.empty();
+    }
+
+    private long placedBytes(NodeList list, NodeId node) {
+        long bytes = 0;
+        for (int shard = 0; shard < config.shards().size(); shard++)
+            if (list.keeps(shard, node)) bytes += parts.get(shard).knownBytes();
+        return bytes;
+    }
+
     private long knownBytes(int shard, int led) {
         var part = parts.get(shard);
-        return shard == led ? part.bytes : Math.max(part.bytes, part.reportedBytes);
+        return shard == led ? part.bytes : part.knownBytes();
     }
 
     private boolean isKept(int shard) {

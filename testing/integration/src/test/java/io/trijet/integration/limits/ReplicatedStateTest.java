@@ -43,13 +43,13 @@ final class ReplicatedStateTest {
                 var client = cluster.connect()) {
             var billing = new PoppingGroup(client, TOPIC, "billing");
             var shipping = new PoppingGroup(client, TOPIC, "shipping");
-            billing.sendBacklog(300_000);
+            billing.sendBacklog(500_000);
 
             var held = billing.popUntilBusy();
             billing.fail(held);
             shipping.fail(shipping.popUntilBusy());
 
-            assertThat(held.size()).isBetween(280_000, 290_000);
+            assertThat(held.size()).isBetween(490_000, 500_000);
             assertThat(billing.pop().remark()).contains("group billing", "memory budget for state");
             var healthy = new PoppingGroup(client, TOPIC, "healthy");
             healthy.acknowledge(PoppingGroup.held(healthy.pop()));
@@ -154,8 +154,8 @@ final class ReplicatedStateTest {
 
             try (var client = new RawClient(leader.broker())) {
                 var group = new PoppingGroup(client, "t".repeat(127), "g".repeat(120));
-                group.sendBacklog(300_000);
-                group.fail(group.popUntilBusy());
+                group.sendBacklog(500_000);
+                group.fail(group.popUntilBusy().subList(0, 280_000));
             }
             TestCluster.await("a whole checkpoint")
                     .pollInterval(Duration.ofSeconds(2))
