@@ -118,6 +118,13 @@ public interface Replication extends AutoCloseable {
         /// invalid, and nothing can be served until `restored` or `truncated` provides the state.
         void emptied(long position);
 
+        /// Lets the listener read the state that `restored` will bring without blocking the lane. Called after
+        /// `emptied`
+        /// at each tick, until it returns true, but not at the start.
+        default boolean load(MemorySegment state) {
+            return true;
+        }
+
         /// The log has come to `position`, and this leader's checkpoint is the state there. The log may begin
         /// before, and all below `position` is safe. It should be durable when this returns. Until the latest
         /// checkpoint is as young, it comes again at each start, before anything else.

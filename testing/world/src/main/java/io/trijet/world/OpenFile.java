@@ -23,6 +23,7 @@ final class OpenFile implements DiskFile {
         this.path = path;
         this.file = file;
         process = medium.process();
+        medium.openPaths().add(path);
     }
 
     @Override
@@ -125,6 +126,7 @@ final class OpenFile implements DiskFile {
 
     @Override
     public void close() {
+        if (!isClosed && process == medium.process()) medium.openPaths().remove(path);
         isClosed = true;
     }
 

@@ -244,6 +244,11 @@ public final class SimulatedDisk implements Disk {
         return medium.calls();
     }
 
+    /// The files that the process has open, by the paths under which it opened them.
+    public List<String> openPaths() {
+        return List.copyOf(medium.openPaths());
+    }
+
     /// Number of sectors lost in power cuts.
     public long lostSectors() {
         return medium.lostSectors();

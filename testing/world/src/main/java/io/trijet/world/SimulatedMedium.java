@@ -25,6 +25,7 @@ final class SimulatedMedium {
     private boolean copiesOnWrite;
     // Number of the current process. Files and locks of an earlier process are void.
     private long process;
+    private final List<String> openPaths = new ArrayList<>();
     private long powerCuts;
     private boolean isDead;
     private LongConsumer whenHung = _ -> {};
@@ -167,6 +168,11 @@ final class SimulatedMedium {
         foreignBytes = 0;
     }
 
+    /// One for each file that the process has open. Mutable.
+    List<String> openPaths() {
+        return openPaths;
+    }
+
     long usableBytes() {
         return Math.max(0, capacity - foreignBytes - ownBytes());
     }
@@ -187,6 +193,7 @@ final class SimulatedMedium {
     /// The process dies. Written bytes stay in the page cache; clean pages may be dropped.
     void kill() {
         process++;
+        openPaths.clear();
         for (var directory : directories) {
             for (var file : directory.files()) if (chance.nextBoolean()) file.evictClean();
         }
@@ -195,6 +202,7 @@ final class SimulatedMedium {
     /// Power cut: each unforced sector and name survives or not, on its own.
     void losePower() {
         process++;
+        openPaths.clear();
         pending.clear();
         double survival = switch (chance.nextInt(4)) {
             case 0 -> 0;

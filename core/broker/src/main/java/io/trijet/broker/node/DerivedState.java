@@ -4,6 +4,7 @@ package io.trijet.broker.node;
 import io.trijet.broker.feature.Feature;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.SnapshotReader;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.DataDirectory;
@@ -11,6 +12,7 @@ import io.trijet.storage.Log;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 
 /// The state that a shard derives from its log: the broker state, the indexes and the checkpoints. Truncates, rewinds
 /// and rebuilds it when the log is truncated or replaced.
@@ -18,9 +20,15 @@ import java.util.Collections;
 /// Owned by the shard's lane. Every method except `cut` leaves the state consistent at one position, from which the
 /// indexer continues up to the safe end.
 final class DerivedState {
+    /// A snapshot up to this size takes a few milliseconds, and is read in one step.
+    private static final int SMALL_BYTES = 64 << 10;
+
     private final ShardParts parts;
     private final StateMachine machine;
     private final Log log;
+
+    /// Of the snapshot that `restore` will bring; null unless `load` has begun.
+    private @Nullable SnapshotReader loading;
 
     DerivedState(ShardParts parts) {
         this.parts = parts;
@@ -58,10 +66,13 @@ final class DerivedState {
     /// above it is applied again.
     void rebuild() {
         parts.services().context().meter().add(BrokerMetric.REBUILDS, 1);
+        loading = null;
         parts.orStop(() -> {
             var found = parts.checkpoints().latest();
             long position = found.isPresent() ? found.get().position() : log.startPosition();
-            resume(position, found.isPresent() ? machine.load(found.get().state()) : nothing());
+            resume(
+                    position,
+                    found.isPresent() ? machine.load(found.get().state()).readAll() : nothing());
         });
     }
 
@@ -77,11 +88,31 @@ final class DerivedState {
         parts.checkpointer().pause();
     }
 
+    /// Reads another member's checkpoint in steps, after `clear`: it can take seconds, and the lane's event loop may
+    /// lead
+    /// other shards. True once `restore` has little or nothing left to read.
+    boolean load(MemorySegment state) {
+        if (state.byteSize() <= SMALL_BYTES) return true;
+        var reader = loading;
+        if (reader == null) {
+            reader = machine.load(state);
+            loading = reader;
+            loadOn(reader);
+        }
+        return reader.isAtEnd();
+    }
+
+    private void loadOn(SnapshotReader reader) {
+        if (loading != reader || reader.isAtEnd()) return;
+        reader.readPiece();
+        parts.services().context().lane().yieldThen(() -> loadOn(reader));
+    }
+
     /// Takes the state of another member's checkpoint. The log may begin before: what it holds up to `position`
     /// is indexed again, and is in the state already.
     void restore(long position, MemorySegment state) {
         long start = Math.min(position, log.startPosition());
-        var snapshot = machine.load(state);
+        var snapshot = (loading == null ? machine.load(state) : loading).readAll();
         parts.services().storage().housekeeping().forgetCopies();
         parts.orStop(() -> {
             parts.indexes().restart(start, snapshot);
@@ -95,6 +126,7 @@ final class DerivedState {
     }
 
     private void resume(long position, StateSnapshot snapshot) {
+        loading = null;
         machine.restart(position, snapshot.state());
         parts.services().writing().appender().sawTimestamp(snapshot.newestTimestamp());
         parts.services().storage().housekeeping().begin(position, snapshot.logStart());

@@ -248,6 +248,11 @@ final class ShardReplica implements Replication.Listener {
     }
 
     @Override
+    public boolean load(MemorySegment state) {
+        return derived.load(state);
+    }
+
+    @Override
     public void restored(long position, MemorySegment state) {
         logger.warn("restored={} broker={} node={}", position, context.name(), self);
         awaitsState = false;

@@ -86,6 +86,7 @@ public final class AppendReceiver {
         }
         var log = parts.local().log();
         log.write();
+        discardSnapshot();
         link = align.link();
         isAligned = false;
         long position = align.common().position();
@@ -335,6 +336,15 @@ public final class AppendReceiver {
         }
     }
 
+    /// Frees an incomplete snapshot whose rest will not come. Must be called before this receiver is dropped.
+    public void discardSnapshot() {
+        try {
+            snapshot.discard();
+        } catch (IOException e) {
+            context.fail(e);
+        }
+    }
+
     private boolean keepsUnshared(LogPoint goesOnAt) throws IOException {
         return parts.local().log().lastPoint().equals(goesOnAt) || parts.local().keepUnshared();
     }
@@ -342,6 +352,7 @@ public final class AppendReceiver {
     /// A late order means nothing: the leader may have begun to send the log again.
     void giveUp(GiveUp order) throws IOException {
         if (isOldLink(order.link())) return;
+        discardSnapshot();
         link = order.link();
         isAligned = false;
         context.giveUpCopy();

@@ -169,6 +169,7 @@ public final class FollowerRole implements ReplicaRole {
 
     @Override
     public void end(String why) {
+        if (receiver != null) receiver.discardSnapshot();
         if (donation != null) donation.stop();
     }
 }

@@ -149,6 +149,11 @@ public final class ReplicatedState {
         }
 
         @Override
+        public boolean load(MemorySegment state) {
+            return owner.listener().load(state);
+        }
+
+        @Override
         public void takesState(HardStateStore.Snapshot snapshot) {
             long known = owner.safeEnd();
             long safeEnd = snapshot.stateAt().position();

@@ -9,7 +9,9 @@ import io.trijet.storage.Log;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.kept.KeptExchange;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,8 @@ public final class SnapshotInstall {
     private final Taker taker;
     // The point that the log must reach before the state becomes this log's.
     private Optional<LogPoint> awaited = Optional.empty();
+    // The stored snapshot, once the log has reached that point.
+    private Optional<HardStateStore.Snapshot> loading = Optional.empty();
 
     /// Callbacks for the time without a state.
     public interface Taker {
@@ -39,6 +43,9 @@ public final class SnapshotInstall {
         /// There is no state from now on. `isKept` if the log is unchanged; otherwise it is empty and begins
         /// at `begin`.
         void awaitsState(LogPoint begin, boolean isKept);
+
+        /// See `Replication.Listener.load`.
+        boolean load(MemorySegment state);
 
         void takesState(HardStateStore.Snapshot snapshot);
 
@@ -92,6 +99,7 @@ public final class SnapshotInstall {
 
     private void await(LogPoint begin, LogPoint stateAt, boolean isKept) {
         awaited = Optional.of(stateAt);
+        loading = Optional.empty();
         taker.awaitsState(begin, isKept);
     }
 
@@ -109,24 +117,36 @@ public final class SnapshotInstall {
         if (!wasReset) beginAnew(at);
         logger.info("broker={} snapshot={} state={} again=true reset={}", shard, at, stateAt, !wasReset);
         await(at, stateAt, false);
-        takeWhenThere();
+        takeWhenThere(_ -> true);
     }
 
     /// Takes over the state once the log is durable up to its position, and is the log that it belongs to, and what
     /// is kept besides the log is here as well.
     public void takeWhenThere() throws IOException {
+        takeWhenThere(taker::load);
+    }
+
+    private void takeWhenThere(Predicate<MemorySegment> isLoaded) throws IOException {
         if (awaited.isEmpty()) return;
         var stateAt = awaited.get();
         if (log.persistedEnd() < stateAt.position() || kept.isIncomplete()) return;
-        boolean isOfThisLog = isOfThisLog(stateAt);
-        awaited = Optional.empty();
-        if (isOfThisLog) {
-            taker.takesState(store.snapshot().orElseThrow());
+        if (isOfThisLog(stateAt)) {
+            if (loading.isEmpty()) loading = store.snapshot();
+            var snapshot = loading.orElseThrow();
+            if (!isLoaded.test(snapshot.state())) return;
+            end();
+            taker.takesState(snapshot);
         } else {
+            end();
             logger.warn("broker={} state={} void=\"the log diverged\"", shard, stateAt);
             store.clearSnapshot();
             taker.losesState();
         }
+    }
+
+    private void end() {
+        awaited = Optional.empty();
+        loading = Optional.empty();
     }
 
     /// A log that went on in another term need not have a record that begins there: to read it would look like

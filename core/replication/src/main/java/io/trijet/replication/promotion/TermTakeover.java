@@ -121,7 +121,7 @@ public final class TermTakeover implements ReplicaRole {
             if (isFirst) nonce = said;
             isFirst = false;
         }
-        phase = new Surveying(nonce, deadline());
+        enter(new Surveying(nonce, deadline()));
         judgeSurvey();
     }
 
@@ -179,7 +179,7 @@ public final class TermTakeover implements ReplicaRole {
         // Before anyone is asked: this member, too, acknowledges nothing older from here on.
         parts.store().save(parts.store().remembered().withTerm(term));
         var ask = new OpenTerm(term, cause != Cause.RESTART, from);
-        phase = new Asking(ask, deadline(), new TreeMap<>());
+        enter(new Asking(ask, deadline(), new TreeMap<>()));
         context.leadershipChanged();
         for (var member : membership.others()) context.send(member, ask);
         judgeAnswers();
@@ -247,8 +247,7 @@ public final class TermTakeover implements ReplicaRole {
         logger.info("broker={} opening={} tail={} from={} here={}", parts.shard(), term, best, donor.get(), log.end());
         var request = new Donate(term, context.nextLink());
         var receiver = new AppendReceiver(donor.get(), term, mode, parts, context);
-        phase = new Fetching(
-                request, best, receiver, go, new Moved(parts.clock().nanos()));
+        enter(new Fetching(request, best, receiver, go, new Moved(parts.clock().nanos())));
         context.send(donor.get(), request);
     }
 
@@ -273,7 +272,7 @@ public final class TermTakeover implements ReplicaRole {
     }
 
     private void lead(long term, Decision.Go go) throws IOException {
-        phase = new Done();
+        enter(new Done());
         if (go.isLossAccepted()) {
             parts.meter().add(ReplicationMetric.DATA_LOSS_ACCEPTED, 1);
             logger.warn(
@@ -385,8 +384,13 @@ public final class TermTakeover implements ReplicaRole {
     @Override
     public void end(String why) {
         if (phase instanceof Done) return;
-        phase = new Done();
+        enter(new Done());
         outcome.accept(new PromoteOutcome.Rejected(why));
+    }
+
+    private void enter(Phase next) {
+        if (phase instanceof Fetching fetching) fetching.receiver().discardSnapshot();
+        phase = next;
     }
 
     private long deadline() {

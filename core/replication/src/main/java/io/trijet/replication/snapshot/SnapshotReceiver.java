@@ -42,6 +42,11 @@ public final class SnapshotReceiver {
         state.close();
     }
 
+    /// Frees the memory or the disk space of the pieces so far.
+    public void discard() throws IOException {
+        state.close();
+    }
+
     public Taken take(InstallSnapshot piece) throws IOException {
         if (total > maxBytes)
             return new Taken.Rejected("the checkpoint has " + piece.total() + " bytes, but at most " + maxBytes

@@ -13,13 +13,14 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Encodes and decodes state changes: one byte for the kind, then the fields in the order of its record. A list is a
 /// count (i32) and its elements, a string is a length and UTF-8, and a queue is its topic and queue id. Codes never
@@ -59,7 +60,7 @@ public final class StateChangeCodec {
     /// A group's retry policy is stored as JSON among its attributes, under a name that no client can set.
     private static final String RETRY_POLICY = "groupRetryPolicy";
 
-    private static final int PIECE_ELEMENTS = 1024;
+    private static final int PIECE_ELEMENTS = 256;
 
     private StateChangeCodec() {}
 
@@ -130,26 +131,29 @@ public final class StateChangeCodec {
 
     /// Decodes a change of a checkpoint. One with many offsets or deliveries comes in pieces, because as a list they
     /// take several times the memory that they take in the state.
-    static void decodeInPieces(MemorySegment bytes, Consumer<StateChange> each) {
+    static Iterator<StateChange> decodeInPieces(MemorySegment bytes) {
         var in = new StateReader(bytes);
-        switch (in.int8()) {
-            case TOPICS_PUT -> pieces(in, StateChangeCodec::topic, StateChange.TopicsPut::new, each);
-            case GROUPS_PUT -> pieces(in, StateChangeCodec::group, StateChange.GroupsPut::new, each);
-            case OFFSETS_COMMITTED -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsCommitted::new, each);
-            case OFFSETS_RESET -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsReset::new, each);
-            case INVISIBLE_UNTIL -> pieces(in, StateChangeCodec::delivery, StateChange.InvisibleUntil::new, each);
-            default -> each.accept(decode(bytes));
-        }
+        return switch (in.int8()) {
+            case TOPICS_PUT -> pieces(in, StateChangeCodec::topic, StateChange.TopicsPut::new);
+            case GROUPS_PUT -> pieces(in, StateChangeCodec::group, StateChange.GroupsPut::new);
+            case OFFSETS_COMMITTED -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsCommitted::new);
+            case OFFSETS_RESET -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsReset::new);
+            case INVISIBLE_UNTIL -> pieces(in, StateChangeCodec::delivery, StateChange.InvisibleUntil::new);
+            default -> List.of(decode(bytes)).iterator();
+        };
     }
 
-    private static <T> void pieces(
-            StateReader in,
-            Function<StateReader, T> element,
-            Function<List<T>, StateChange> change,
-            Consumer<StateChange> each) {
-        for (int left = in.count(); left > 0; left -= PIECE_ELEMENTS)
-            each.accept(change.apply(list(in, Math.min(left, PIECE_ELEMENTS), element)));
-        in.end();
+    /// There is at least one piece.
+    private static <T> Iterator<StateChange> pieces(
+            StateReader in, Function<StateReader, T> element, Function<List<T>, StateChange> change) {
+        int count = in.count();
+        return IntStream.iterate(count, left -> left > 0 || left == count, left -> left - PIECE_ELEMENTS)
+                .mapToObj(left -> {
+                    var piece = list(in, Math.min(left, PIECE_ELEMENTS), element);
+                    if (left <= PIECE_ELEMENTS) in.end();
+                    return change.apply(piece);
+                })
+                .iterator();
     }
 
     /// The topics that a change deletes, if it is such a one: looked at without decoding the others.

@@ -181,10 +181,10 @@ public final class StateMachine {
         history.passed(end, payload);
     }
 
-    /// Drops the state and reads that of a checkpoint, so that the heap does not hold both. `restart` must follow.
-    public StateSnapshot load(MemorySegment checkpoint) {
+    /// Drops the state and begins to read a checkpoint, so that the heap does not hold both. `restart` must follow.
+    public SnapshotReader load(MemorySegment checkpoint) {
         restart(0, new BrokerState());
-        return StateSnapshot.restore(checkpoint, soFar -> {
+        return new SnapshotReader(checkpoint, soFar -> {
             memory.setState(shard, soFar);
             return soFar;
         });

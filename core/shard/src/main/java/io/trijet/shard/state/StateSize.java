@@ -21,12 +21,13 @@ public record StateSize(long bytes, long heldBytes) {
     /// Measures the state in a checkpoint without holding it.
     public static StateSize of(MemorySegment checkpoint) {
         StateSize[] sum = {NONE};
-        var rest = StateSnapshot.restore(checkpoint, state -> {
+        var reader = new SnapshotReader(checkpoint, state -> {
             if (state.heldBytes() < MEASURED_BYTES) return state;
             sum[0] = sum[0].plus(of(state));
             return new BrokerState();
         });
-        return sum[0].plus(of(rest.state()));
+        var rest = reader.readAll().state();
+        return sum[0].plus(of(rest));
     }
 
     private static StateSize of(BrokerState state) {

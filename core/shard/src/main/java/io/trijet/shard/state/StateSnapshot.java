@@ -4,7 +4,6 @@ package io.trijet.shard.state;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// The content of a checkpoint, which is also sent as a snapshot to a replica that is far behind: the broker state
@@ -25,20 +24,7 @@ public record StateSnapshot(
     static final int FORMAT = 2;
 
     public static StateSnapshot restore(MemorySegment bytes) {
-        return restore(bytes, UnaryOperator.identity());
-    }
-
-    /// Builds the state in small steps. `afterStep` gets the state so far, and returns the one to continue with.
-    static StateSnapshot restore(MemorySegment bytes, UnaryOperator<BrokerState> afterStep) {
-        var in = afterFormat(bytes);
-        long newestTimestamp = in.int64();
-        long logStart = in.int64();
-        var state = state(new StateReader(in.block()), afterStep);
-        int count = in.count();
-        var nextOffsets = new TreeMap<QueueKey, Long>();
-        for (int i = 0; i < count; i++) nextOffsets.put(new QueueKey(in.text(), in.int32()), in.int64());
-        in.end();
-        return new StateSnapshot(state, newestTimestamp, logStart, nextOffsets);
+        return new SnapshotReader(bytes, UnaryOperator.identity()).readAll();
     }
 
     /// Without restoring the state.
@@ -46,21 +32,10 @@ public record StateSnapshot(
         return afterFormat(bytes).int64();
     }
 
-    private static StateReader afterFormat(MemorySegment bytes) {
+    static StateReader afterFormat(MemorySegment bytes) {
         var in = new StateReader(bytes);
         int format = in.int32();
         if (format != FORMAT) throw new UnknownStateException("checkpoint format " + format);
         return in;
-    }
-
-    private static BrokerState state(StateReader in, UnaryOperator<BrokerState> afterStep) {
-        long topicsVersion = in.int64();
-        long groupsVersion = in.int64();
-        BrokerState[] state = {new BrokerState()};
-        int count = in.count();
-        for (int i = 0; i < count; i++)
-            StateChangeCodec.decodeInPieces(in.block(), piece -> state[0] = afterStep.apply(state[0].after(piece)));
-        in.end();
-        return state[0].withVersions(topicsVersion, groupsVersion);
     }
 }
