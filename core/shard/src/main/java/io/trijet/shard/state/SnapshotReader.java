@@ -44,7 +44,7 @@ public final class SnapshotReader {
         return !pieces.hasNext() && changesLeft == 0 && queuesLeft == 0;
     }
 
-    /// Reads one piece of a change, or one queue: about a millisecond at most.
+    /// Reads one piece of a change, or one queue: a few milliseconds at most.
     public void readPiece() {
         if (!pieces.hasNext() && changesLeft > 0) {
             changesLeft--;
