@@ -53,6 +53,7 @@ public final class GroupProgress implements Feature {
     private final ConsumerOffsets offsets;
     private final StateMachine machine;
     private final ProgressReader reader;
+    private final ProgressMemory memory;
 
     public GroupProgress(
             ShardContext context,
@@ -70,6 +71,7 @@ public final class GroupProgress implements Feature {
         memberships = sources.memberships;
         machine = sources.machine;
         reader = new ProgressReader(context, sources, offsets);
+        memory = new ProgressMemory(context);
     }
 
     @Override
@@ -101,6 +103,7 @@ public final class GroupProgress implements Feature {
 
     private void stats(AdminRequest.DescribeConsumeStats request, Exchange exchange) {
         Collection<String> asked = request.topics().isEmpty() ? reader.topicsOf(request.group()) : request.topics();
+        if (!memory.open(exchange).growOrReject(reader.heapBytes(asked))) return;
         Reading read = () -> Response.ok(reader.progress(request.group(), asked).encode());
         if (isLeading()) offsets.whenLasting(exchange, () -> read(request.group(), read), exchange::answer);
         else exchange.answer(read(request.group(), read));
@@ -109,8 +112,10 @@ public final class GroupProgress implements Feature {
     private void allStats(AdminRequest.DescribeAllConsumeStats request, Exchange exchange) {
         var groups = new TreeSet<>(machine.state().groupsWithOffsets());
         groups.addAll(memberships.groups());
+        var reservation = memory.open(exchange);
+        if (!reservation.growOrReject((long) Long.BYTES * groups.size())) return;
         Executor later = step -> context.lane().yieldThen(() -> exchange.guard(step));
-        new ProgressCollector(reader, later, groups, topic -> !request.orderedOnly() || isOrdered(topic))
+        new ProgressCollector(reader, reservation, later, groups, topic -> !request.orderedOnly() || isOrdered(topic))
                 .gather(address, found -> {
                     if (isLeading()) offsets.whenLasting(exchange, () -> found, exchange::answer);
                     else exchange.answer(found);

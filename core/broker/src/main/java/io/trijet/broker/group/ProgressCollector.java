@@ -23,6 +23,7 @@ final class ProgressCollector {
     static final int MAX_QUEUES = 50_000;
 
     private final ProgressReader reader;
+    private final ProgressMemory.Reservation memory;
     private final Executor later;
     private final Predicate<String> isWanted;
     private final ArrayDeque<String> left;
@@ -30,21 +31,30 @@ final class ProgressCollector {
     private int queues;
 
     /// `later` runs a step after the lane's other work. `isWanted`: which topics count.
-    ProgressCollector(ProgressReader reader, Executor later, Collection<String> groups, Predicate<String> isWanted) {
+    ProgressCollector(
+            ProgressReader reader,
+            ProgressMemory.Reservation memory,
+            Executor later,
+            Collection<String> groups,
+            Predicate<String> isWanted) {
         this.reader = reader;
+        this.memory = memory;
         this.later = later;
         this.isWanted = isWanted;
         left = new ArrayDeque<>(groups);
     }
 
+    /// `whenDone` is not called if the query is rejected for lack of memory.
     void gather(String brokerAddress, Consumer<Response> whenDone) {
         var group = left.poll();
         if (group == null) {
             whenDone.accept(Response.ok(new AllConsumeStats(brokerAddress, found).encode()));
             return;
         }
+        var topics = reader.topicsOf(group).stream().filter(isWanted).toList();
+        if (!memory.growOrReject(reader.heapBytes(topics))) return;
         try {
-            add(group);
+            add(group, topics);
         } catch (IOException e) {
             whenDone.accept(Response.reject(
                     ResponseCode.SYSTEM_ERROR, "progress of group " + group + " cannot be read: " + e.getMessage()));
@@ -58,10 +68,9 @@ final class ProgressCollector {
                             + " queues of this broker name: query one group at a time"));
     }
 
-    private void add(String group) throws IOException {
+    private void add(String group, List<String> topics) throws IOException {
         var byTopic = new ArrayList<ConsumeStats>();
-        for (var topic : reader.topicsOf(group)) {
-            if (!isWanted.test(topic)) continue;
+        for (var topic : topics) {
             var progress = reader.progress(group, List.of(topic));
             if (progress.queues().isEmpty()) continue;
             byTopic.add(progress);

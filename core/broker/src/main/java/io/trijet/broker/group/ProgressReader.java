@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 /// Computes the progress of consumer groups in the queues of one shard, in messages and in time. Owned by the shard's
 /// lane; read-only.
 final class ProgressReader {
+    /// The objects for one queue, and its JSON without the names.
+    private static final int QUEUE_BYTES = 140;
+
+    private static final int QUEUE_JSON_BYTES = 140;
+    private static final int TOPIC_BYTES = 160;
+
     private final ShardContext context;
     private final GroupProgress.Sources sources;
     private final ConsumerOffsets offsets;
@@ -57,6 +63,18 @@ final class ProgressReader {
             tps += sources.statistics().gotPerSecond(group, name);
         }
         return new ConsumeStats(table, tps);
+    }
+
+    /// The heap that `progress` takes, with two copies of its JSON.
+    long heapBytes(Collection<String> names) {
+        long bytes = 0;
+        for (var name : names) {
+            var topic = sources.topics().find(name);
+            long jsonBytes =
+                    (long) QUEUE_JSON_BYTES + name.length() + context.name().length();
+            if (topic != null) bytes += TOPIC_BYTES + topic.readQueues() * (QUEUE_BYTES + 2 * jsonBytes);
+        }
+        return bytes;
     }
 
     private @Nullable TopicConfig counted(String group, String name) {

@@ -219,7 +219,16 @@ public final class NameServer implements Feature {
 
     private void keyValues(CatalogRequest.KeyValuesOfNamespace request, Exchange exchange) {
         var pairs = machine.state().keyValues(request.namespace());
+        long chars = pairs.entrySet().stream()
+                .mapToLong(pair -> pair.getKey().length() + pair.getValue().length())
+                .sum();
+        int maxBytes = context.config().settings().protocol().frameBytes();
         if (pairs.isEmpty()) rejectUnknown(request.namespace(), exchange);
+        else if (chars > maxBytes)
+            exchange.reject(
+                    ResponseCode.SYSTEM_ERROR,
+                    "namespace " + request.namespace() + " exceeds frame-limit = " + maxBytes
+                            + ": request single keys");
         else exchange.answer(Response.ok(new KvTable(pairs).encode()));
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -17,6 +18,7 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.message.TagHash;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,23 @@ final class OperatorQueriesTest {
         var ordered =
                 body(RequestCode.GET_BROKER_CONSUME_STATS, Fields.builder().add("isOrder", "true"));
         assertThat(ordered.objects("consumeStatsList")).isEmpty();
+    }
+
+    @Test
+    void at_the_memory_budget_only_large_queries_for_progress_are_busy() {
+        var topics = IntStream.range(0, 40).mapToObj(number -> "wide" + number).toList();
+        for (var topic : topics) world.createTopic(topic, 1_024);
+        var large = Fields.of("consumerGroup", "absent", "topicList", String.join(";", topics));
+        var budget = world.leader().broker().parts().environment().memory();
+        var others = budget.open(MemoryShare.REQUESTS);
+        others.set(budget.limitBytes(MemoryShare.REQUESTS));
+        assertThat(ask(RequestCode.GET_CONSUME_STATS, large).code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(ask(RequestCode.GET_BROKER_CONSUME_STATS, Fields.of("isOrder", "false"))
+                        .code())
+                .isZero();
+        others.set(0);
+        assertThat(ask(RequestCode.GET_CONSUME_STATS, large).code()).isZero();
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
     @Test

@@ -20,12 +20,11 @@ public record GroupConfigs(List<GroupConfig> groups, DataVersion version) implem
 
     @Override
     public JsonObject toJson() {
-        var table = JsonObject.builder();
-        for (var group : groups) table.put(group.name(), group.toJson());
+        var table = JsonObject.of(groups, group -> new JsonValue.Text(group.name()), GroupConfig::toJson);
         return JsonObject.builder()
                 .put("dataVersion", version.toJson())
                 .put("forbiddenTable", JsonObject.builder().build())
-                .put("subscriptionGroupTable", table.build())
+                .put("subscriptionGroupTable", table)
                 .build();
     }
 }

@@ -2,7 +2,6 @@
 package io.trijet.protocol.body;
 
 import io.trijet.protocol.json.JsonObject;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.name.Language;
 import java.util.Collections;
 import java.util.List;
@@ -31,9 +30,7 @@ public record ProducerTable(SortedMap<String, List<Producer>> groups) implements
     @Override
     public JsonObject toJson() {
         var data = JsonObject.builder();
-        groups.forEach((group, producers) -> data.put(
-                group,
-                JsonValue.Array.of(producers.stream().map(Producer::toJson).toList())));
+        groups.forEach((group, producers) -> data.put(group, producers, Producer::toJson));
         return JsonObject.builder().put("data", data.build()).build();
     }
 }

@@ -13,9 +13,8 @@ final class QueueTables {
     private QueueTables() {}
 
     static <V> JsonObject write(SortedMap<MessageQueue, V> table, Function<V, JsonValue> value) {
-        var object = JsonObject.builder();
-        table.forEach((queue, v) -> object.put(queue.toJson(), value.apply(v)));
-        return object.build();
+        return JsonObject.of(
+                table.entrySet(), entry -> entry.getKey().toJson(), entry -> value.apply(entry.getValue()));
     }
 
     static <V> SortedMap<MessageQueue, V> read(JsonObject object, String name, Function<JsonValue, V> value) {

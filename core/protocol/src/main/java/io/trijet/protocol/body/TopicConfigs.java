@@ -20,11 +20,10 @@ public record TopicConfigs(List<TopicConfig> topics, DataVersion version) implem
 
     @Override
     public JsonObject toJson() {
-        var table = JsonObject.builder();
-        for (var topic : topics) table.put(topic.name(), topic.toJson());
+        var table = JsonObject.of(topics, topic -> new JsonValue.Text(topic.name()), TopicConfig::toJson);
         return JsonObject.builder()
                 .put("dataVersion", version.toJson())
-                .put("topicConfigTable", table.build())
+                .put("topicConfigTable", table)
                 .build();
     }
 }

@@ -21,7 +21,12 @@ public record JsonObject(List<Member> members) implements JsonValue {
     public record Member(JsonValue key, JsonValue value) {}
 
     public JsonObject {
-        members = List.copyOf(members);
+        members = MappedList.immutable(members);
+    }
+
+    /// An object with a member for each of these immutable entries, which is built only when it is read.
+    public static <T> JsonObject of(Collection<T> entries, Function<T, JsonValue> key, Function<T, JsonValue> value) {
+        return new JsonObject(new MappedList<>(entries, entry -> new Member(key.apply(entry), value.apply(entry))));
     }
 
     public static Builder builder() {
@@ -180,9 +185,9 @@ public record JsonObject(List<Member> members) implements JsonValue {
             return put(name, new Bool(value));
         }
 
-        /// Adds an array with each of these, as `write` writes it.
+        /// Adds an array with each of these immutable elements. `write` converts one only when it is read.
         public <T> Builder put(String name, Collection<T> elements, Function<? super T, ? extends JsonValue> write) {
-            return put(name, new Array(elements.stream().<JsonValue>map(write).toList()));
+            return put(name, new Array(new MappedList<>(elements, write)));
         }
 
         /// Adds an object that maps texts to texts.

@@ -11,7 +11,7 @@ public sealed interface JsonValue
 
     record Array(List<JsonValue> values) implements JsonValue {
         public Array {
-            values = List.copyOf(values);
+            values = MappedList.immutable(values);
         }
 
         public static Array of(List<? extends JsonValue> values) {

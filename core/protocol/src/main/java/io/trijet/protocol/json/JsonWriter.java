@@ -2,14 +2,25 @@
 package io.trijet.protocol.json;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 
 /// Writes JSON without whitespace and with all control characters escaped.
 final class JsonWriter {
+    /// A long text is kept in pieces: growing one buffer and encoding it would take up to four times its size.
+    private static final int PIECE_CHARS = 64 << 10;
+
+    private final List<byte[]> pieces = new ArrayList<>();
     private final StringBuilder out = new StringBuilder();
 
     void write(JsonValue value) {
+        if (out.length() >= PIECE_CHARS) {
+            pieces.add(lastPiece());
+            out.setLength(0);
+        }
         switch (value) {
             case JsonObject object -> writeObject(object.members());
             case JsonValue.Array array -> writeArray(array.values());
@@ -21,12 +32,25 @@ final class JsonWriter {
     }
 
     MemorySegment toSegment() {
-        return MemorySegment.ofArray(out.toString().getBytes(StandardCharsets.UTF_8));
+        return MemorySegment.ofArray(bytes());
     }
 
     @Override
     public String toString() {
-        return out.toString();
+        return pieces.isEmpty() ? out.toString() : new String(bytes(), StandardCharsets.UTF_8);
+    }
+
+    private byte[] lastPiece() {
+        return out.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private byte[] bytes() {
+        var last = lastPiece();
+        if (pieces.isEmpty()) return last;
+        var whole = ByteBuffer.allocate(
+                pieces.stream().mapToInt(piece -> piece.length).sum() + last.length);
+        pieces.forEach(whole::put);
+        return whole.put(last).array();
     }
 
     private void writeObject(Iterable<JsonObject.Member> members) {

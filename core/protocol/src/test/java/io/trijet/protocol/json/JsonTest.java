@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +27,22 @@ final class JsonTest {
             })
     void what_is_read_is_written_the_same(String text) {
         assertThat(Json.write(Json.read(text))).isEqualTo(text);
+    }
+
+    @Test
+    void a_long_list_is_converted_and_written_piece_by_piece() {
+        var names =
+                IntStream.range(0, 30_000).mapToObj(number -> "é😀" + number).toList();
+        var converted = new AtomicInteger();
+        var list = JsonObject.builder()
+                .put("names", names, name -> {
+                    converted.incrementAndGet();
+                    return new JsonValue.Text(name);
+                })
+                .build();
+        assertThat(converted).hasValue(0);
+        assertThat(Json.read(Json.writeBytes(list))).isEqualTo(list);
+        assertThat(Json.write(list)).isEqualTo("{\"names\":[\"" + String.join("\",\"", names) + "\"]}");
     }
 
     @Test

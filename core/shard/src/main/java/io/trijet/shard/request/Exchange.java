@@ -29,6 +29,8 @@ public final class Exchange {
 
     /// Null unless the request is accounted for there.
     private @Nullable RequestMemory memory;
+    /// Null unless the handler holds something for the response.
+    private @Nullable Runnable whenEnded;
 
     /// `again` asks this node the same once more.
     public Exchange(
@@ -54,9 +56,17 @@ public final class Exchange {
         account.hold(request);
     }
 
+    /// Sets the one task that runs when the exchange ends, in whatever way.
+    public void whenEnded(Runnable task) {
+        assert !answered && whenEnded == null : "too late, or a second task: " + request.command();
+        whenEnded = task;
+    }
+
     private void release() {
         if (memory != null) memory.release(request);
         memory = null;
+        if (whenEnded != null) whenEnded.run();
+        whenEnded = null;
     }
 
     /// Runs one step for several requests of a shard, at least one. If it throws, all of them fail.

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.Exchange;
+
+/// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
+/// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
+final class ProgressMemory {
+    /// The queries of all shards may hold this part of the heap even if the share is full: resets begin with one.
+    private static final int ASSURED_DIVISOR = 16;
+    /// A query leaves this part of its size free, for sends and smaller queries.
+    private static final int SPARE_DIVISOR = 4;
+
+    private final ShardContext context;
+    private final MemoryAccount account;
+
+    ProgressMemory(ShardContext context) {
+        this.context = context;
+        account = context.memory().open(MemoryShare.REQUESTS);
+    }
+
+    Reservation open(Exchange exchange) {
+        var reservation = new Reservation(exchange);
+        exchange.whenEnded(() -> account.release(reservation.heldBytes));
+        return reservation;
+    }
+
+    private long assuredBytes() {
+        return context.memory().heapBytes()
+                / ASSURED_DIVISOR
+                / context.config().shards().size();
+    }
+
+    /// The memory of one query, until its exchange ends.
+    final class Reservation {
+        private final Exchange exchange;
+        private long heldBytes;
+
+        private Reservation(Exchange exchange) {
+            this.exchange = exchange;
+        }
+
+        /// Returns false, and rejects the query as busy, if there is no room.
+        boolean growOrReject(long bytes) {
+            if (account.heldBytes() + bytes > assuredBytes()
+                    && !account.hasRoom(bytes + (heldBytes + bytes) / SPARE_DIVISOR)) {
+                exchange.reject(ResponseCode.SYSTEM_BUSY, account.reject());
+                return false;
+            }
+            heldBytes += bytes;
+            account.reserve(bytes);
+            return true;
+        }
+    }
+}
