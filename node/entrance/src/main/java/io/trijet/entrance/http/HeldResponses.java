@@ -3,15 +3,14 @@ package io.trijet.entrance.http;
 
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /// Counts messages in the share `REQUESTS` while a caller receives them, which can take minutes.
 ///
-/// One at a time is always sent, so that an operator can inspect and back up an overloaded node. Thread-safe.
+/// None is rejected: it is on the heap already, `LargeAnswers` bounds their number, and a backup does not retry.
+/// Thread-safe.
 final class HeldResponses {
     private final Supplier<MemoryBudget> budget;
-    private final AtomicInteger count = new AtomicInteger();
 
     HeldResponses(Supplier<MemoryBudget> budget) {
         this.budget = budget;
@@ -19,14 +18,11 @@ final class HeldResponses {
 
     void send(long heapBytes, Runnable sending) {
         var memory = budget.get().open(MemoryShare.REQUESTS);
+        memory.set(heapBytes);
         try {
-            if (count.getAndIncrement() > 0 && !memory.hasRoom(heapBytes))
-                throw new Problem(429, "Busy", memory.reject(), "try again in a moment");
-            memory.set(heapBytes);
             sending.run();
         } finally {
             memory.set(0);
-            count.decrementAndGet();
         }
     }
 }

@@ -2,7 +2,6 @@
 package io.trijet.entrance.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -14,14 +13,11 @@ final class HeldResponsesTest {
     private final HeldResponses held = new HeldResponses(() -> budget);
 
     @Test
-    void a_response_beyond_the_budget_is_sent_only_alone() {
+    void concurrent_responses_beyond_the_budget_are_counted_and_sent() {
         long tooLarge = budget.limitBytes(MemoryShare.REQUESTS) + 1;
-        assertThatThrownBy(() -> held.send(1, () -> held.send(tooLarge, () -> {})))
-                .isInstanceOfSatisfying(
-                        Problem.class, problem -> assertThat(problem.status()).isEqualTo(429));
         var used = new AtomicLong();
-        held.send(tooLarge, () -> used.set(budget.usedBytes(MemoryShare.REQUESTS)));
-        assertThat(used).hasValue(tooLarge);
+        held.send(1, () -> held.send(tooLarge, () -> used.set(budget.usedBytes(MemoryShare.REQUESTS))));
+        assertThat(used).hasValue(1 + tooLarge);
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 }
