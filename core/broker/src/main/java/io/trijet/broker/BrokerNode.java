@@ -59,12 +59,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A broker node: assembles its shards from a configuration and an environment, and receives all requests.
 ///
@@ -85,8 +82,7 @@ public final class BrokerNode implements AutoCloseable {
     private final ShardLeaders leads;
     private final NodeClock clock;
     private final OperatorRequests requests;
-    private final AtomicBoolean isDraining = new AtomicBoolean();
-    private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
+    private final NodeShutdown shutdown;
     private final long startedWallMillis;
 
     /// Opens and recovers the logs: takes as long as the disk needs. Throws if they cannot be trusted.
@@ -122,6 +118,7 @@ public final class BrokerNode implements AutoCloseable {
         admission = new AdmissionControl(config, detector, environment, this::voting);
         replicas = new NodeReplicas(node, directory, membership, opener);
         newShards = new ShardOpener(node, replicas);
+        shutdown = new NodeShutdown(node, replicas, detector);
         router = node.requests().router();
         shedder = new SendShedder(parts.config(), parts.environment());
         quotas = node.requests().quotas();
@@ -193,36 +190,14 @@ public final class BrokerNode implements AutoCloseable {
         return parts;
     }
 
-    /// Prepares for shutdown: transfers all leaderships as soon as other nodes can take them, and lets clients
-    /// discover the new leaders. Until then their requests are forwarded. `whenSteppedDown` is called on a lane
-    /// once no producer is connected and nothing has been forwarded for a second, or after `atMost`; without
-    /// automatic failover it is called synchronously. It receives false if no node could take over: this node then
-    /// continues as before.
+    /// See `NodeShutdown.stepDown`.
     public void stepDown(Duration atMost, Consumer<Boolean> whenSteppedDown) {
-        if (!config.electsLeaders() || config.members().size() == 1) {
-            whenSteppedDown.accept(true);
-            return;
-        }
-        detector.yieldLeads();
-        var moves = parts.requests().moves();
-        forwarder.whenQuiet(() -> leads.isNoneHere() && !moves.hasProducers(), clock.nanos() + atMost.toNanos(), () -> {
-            boolean isSteppedDown = leads.isNoneHere();
-            if (!isSteppedDown) detector.stay();
-            whenSteppedDown.accept(isSteppedDown);
-        });
+        shutdown.stepDown(atMost, whenSteppedDown);
     }
 
-    /// Stops acknowledging, fsyncs what was appended, and completes the requests that can be completed, including
-    /// forwarded ones. Open transactions get a second to finish; later requests are turned away. `whenDrained` runs
-    /// on a lane, or synchronously if the node is already drained: this may be called more than once.
+    /// See `NodeShutdown.drain`.
     public void drain(Runnable whenDrained) {
-        var _ = drained.thenRun(whenDrained);
-        if (!isDraining.compareAndSet(false, true)) return;
-        quotas.close();
-        router.finishTransactions(() -> replicas.drain(() -> forwarder.whenAnswered(() -> {
-            detector.leave();
-            drained.complete(null);
-        })));
+        shutdown.drain(whenDrained);
     }
 
     /// `listener` is called on a lane with the reason when clients must be shut out (their connections closed, new
@@ -321,7 +296,7 @@ public final class BrokerNode implements AutoCloseable {
                 config,
                 startedWallMillis,
                 admission.shutBecause().or(access()::tooEarly),
-                drained.isDone(),
+                shutdown.isDrained(),
                 replicas.all().stream()
                         .filter(shard -> !config.added().isComing(shard.number()))
                         .map(ReplicaHandle::picture)

@@ -1,13 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.SingleThreadEventLoop;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
@@ -34,7 +29,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// connection replaces the old one after authentication.
 public final class TcpNetwork implements Network, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TcpNetwork.class);
-    private static final int CONNECT_MILLIS = 1_000;
+    private final MemberSockets sockets;
     private final EventLoops loops;
     private final SingleThreadEventLoop loop;
     private final Executor inbox;
@@ -80,6 +74,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         this.loops = loops;
         this.loop = loops.first();
         this.inbox = loops.inboxOf(loop);
+        this.sockets = new MemberSockets(loops, loop, limits);
         this.addresses = addresses;
         this.tls = tls;
         this.secret = addresses.secret().orElseGet(ClusterSecret::none);
@@ -97,20 +92,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     /// Binds the port and returns the bound address (the port may have been 0).
     public Address listen() throws IOException {
         var listen = addresses.listen();
-        var bind = new ServerBootstrap()
-                .group(loop, loop)
-                .channel(loops.serverChannel())
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childHandler(initializer(this::accept))
-                .bind(listen.host(), listen.port())
-                .awaitUninterruptibly();
-        if (!bind.isSuccess()) {
-            var why = bind.cause().getMessage();
-            throw new IOException("cannot listen for members on " + listen + " (member-listen): " + why, bind.cause());
-        }
-        server = bind.channel();
+        server = sockets.listen(listen, this::accept);
         return new Address(listen.host(), ((InetSocketAddress) server.localAddress()).getPort());
     }
 
@@ -243,14 +225,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
     private void connect(MemberLink link, InetSocketAddress address) {
         if (closed || !isMember(link)) return;
-        var bootstrap = new Bootstrap()
-                .group(loop)
-                .channel(loops.clientChannel())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .handler(initializer(channel -> dialled(channel, link)));
-        bootstrap.connect(address).addListener(done -> {
+        sockets.connect(address, channel -> dialled(channel, link)).addListener(done -> {
             if (!done.isSuccess()) dialLater(link);
         });
     }
@@ -308,22 +283,6 @@ public final class TcpNetwork implements Network, AutoCloseable {
         var nonce = new byte[Handshake.NONCE_BYTES];
         random.nextBytes(nonce);
         return nonce;
-    }
-
-    private ChannelInitializer<Channel> initializer(Consumer<Channel> begin) {
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel channel) {
-                // Detects a dead peer sooner than `MemberSilence` if sent bytes are not even acknowledged.
-                if (loops.isEpoll()) {
-                    channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, (int)
-                            limits.silence().toMillis());
-                    channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, 1);
-                    channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, 1);
-                }
-                begin.accept(channel);
-            }
-        };
     }
 
     /// Handles events of one connection, on the loop.

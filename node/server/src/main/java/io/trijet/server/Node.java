@@ -10,7 +10,6 @@ import io.trijet.entrance.grpc.GrpcPort;
 import io.trijet.entrance.http.ControlApi;
 import io.trijet.entrance.http.HealthPort;
 import io.trijet.entrance.http.NodeQueries;
-import io.trijet.entrance.http.ProcessFacts;
 import io.trijet.entrance.metrics.MemoryMetrics;
 import io.trijet.entrance.metrics.Meters;
 import io.trijet.entrance.metrics.PrometheusText;
@@ -34,7 +33,6 @@ import io.trijet.runtime.OpenFiles;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.TcpNetwork;
 import io.trijet.runtime.archive.Archive;
-import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.tls.NodeTls;
 import io.trijet.server.registration.Registrations;
 import io.trijet.shard.config.NodeConfig;
@@ -42,12 +40,8 @@ import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -56,7 +50,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +80,7 @@ public final class Node implements AutoCloseable {
     private final Registrations registrations;
     private final Optional<Archive> archive;
     private final GrpcEntrance grpc;
-    private final AtomicReference<ProcessFacts> facts;
+    private final ProcessReport report;
     private final AtomicReference<BrokerNode> broker = new AtomicReference<>();
     private final Bootstrap bootstrap;
     private final ShardPorts ports;
@@ -115,7 +108,7 @@ public final class Node implements AutoCloseable {
             NodeQueries queries,
             Registrations registrations,
             Optional<Archive> archive,
-            AtomicReference<ProcessFacts> facts,
+            ProcessReport report,
             Meter meter,
             Consumer<Throwable> whenFailed) {
         this.config = config;
@@ -128,7 +121,7 @@ public final class Node implements AutoCloseable {
         this.queries = queries;
         this.registrations = registrations;
         this.archive = archive;
-        this.facts = facts;
+        this.report = report;
         this.bootstrap = new Bootstrap(config, loops, network);
         this.ports = new ShardPorts(config, listener, loops, this::handle);
         this.grpc = new GrpcEntrance(config, loops, tls, listener, meter);
@@ -140,14 +133,14 @@ public final class Node implements AutoCloseable {
     /// can no longer be trusted. Call `serve` next.
     public static Node open(ServerConfig config, FileDisk disk, Consumer<Throwable> whenFailed)
             throws ConfigException, IOException {
-        var began = Instant.now();
+        var report = new ProcessReport(config);
         var clock = new SystemClock();
         var registry = new PrometheusRegistry();
         var meter = new Meters(registry);
         var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
         MemoryMetrics.register(registry, memory);
         NativeTransport.prepare(config.data());
-        var lastFailure = lastFailure(config, meter);
+        report.readLastFailure(meter);
         var tls = tls(config, meter);
         var loops = new EventLoops(config.loops().count(), clock, config.loops().laneLimit(), whenFailed);
         loops.failedRequests().countIn(meter);
@@ -165,7 +158,6 @@ public final class Node implements AutoCloseable {
                 meter,
                 archive.map(storage -> storage),
                 memory);
-        var facts = new AtomicReference<>(facts(config, began, Map.of()));
         var handed = new AtomicReference<Node>();
         var listener = new Listener(
                 loops,
@@ -178,6 +170,9 @@ public final class Node implements AutoCloseable {
                 memory);
         var detector = detector(loops, config, clock, listener, network);
         var registrations = new Registrations(config.registration(), meter);
+        report.addWarnings(tls::warnings);
+        report.addWarnings(registrations::warnings);
+        archive.ifPresent(storage -> report.addWarnings(storage::warnings));
         var queries = new NodeQueries(
                 () -> Optional.ofNullable(handed.get())
                         .filter(node -> node.serving)
@@ -185,12 +180,12 @@ public final class Node implements AutoCloseable {
                 () -> waitsFor(handed).or(listener::trouble),
                 () -> Optional.ofNullable(handed.get()).flatMap(node -> node.grpc.preparing()),
                 detector,
-                () -> warnings(tls, lastFailure, registrations, archive, handed));
+                report::warnings);
         var http = new ControlApi(
                 config.data(),
                 queries,
                 tls,
-                () -> Objects.requireNonNull(facts.get()),
+                report::facts,
                 new PrometheusText(registry, memory),
                 meter,
                 loops.failedRequests());
@@ -205,10 +200,11 @@ public final class Node implements AutoCloseable {
                 queries,
                 registrations,
                 archive,
-                facts,
+                report,
                 meter,
                 whenFailed);
         handed.set(node);
+        report.addWarnings(node.grpc::warnings);
         QuotaMetrics.register(
                 registry, () -> node.broker().map(BrokerNode::quotaViolations).orElse(List.of()));
         try {
@@ -227,33 +223,6 @@ public final class Node implements AutoCloseable {
             node.close();
             throw e;
         }
-    }
-
-    private static Optional<LastFailure> lastFailure(ServerConfig config, Meter meter) {
-        meter.set(ServerMetric.LAST_DISK_FAILURE, 0);
-        meter.set(ServerMetric.LAST_OTHER_FAILURE, 0);
-        var found = LastFailure.in(config.data());
-        found.ifPresent(failure -> failure.report(meter));
-        return found;
-    }
-
-    private static List<String> warnings(
-            NodeTls tls,
-            Optional<LastFailure> lastFailure,
-            Registrations registrations,
-            Optional<Archive> archive,
-            AtomicReference<Node> node) {
-        var failure = lastFailure.map(LastFailure::warning).stream().toList();
-        return Stream.of(
-                        failure,
-                        tls.warnings(),
-                        registrations.warnings(),
-                        archive.map(Archive::warnings).orElse(List.of()),
-                        Optional.ofNullable(node.get())
-                                .map(known -> known.grpc.warnings())
-                                .orElse(List.of()))
-                .flatMap(List::stream)
-                .toList();
     }
 
     private static NodeTls tls(ServerConfig config, Meter meter) throws ConfigException {
@@ -326,22 +295,20 @@ public final class Node implements AutoCloseable {
         });
         addresses.put("member", member.toString());
         addresses.put("http", new Address(config.listening().http().host(), http.port()).toString());
-        var known = facts(config, Objects.requireNonNull(facts.get()).startedAt(), addresses);
-        facts.set(known);
+        report.setAddresses(addresses);
         serving = true;
         for (var shard : shards) registrations.start(recovered(), shard);
         addedNames.start(recovered().newShards(), new ForAddedNames());
         listener.shortage().ifPresent(why -> LOG.warn("the connection limit is below max-connections: {}", why));
-        logStarted(known);
+        report.logStarted(shards, loops);
     }
 
     private final class ForAddedNames implements AddedBrokerNames.Host {
         @Override
         public void listen(ShardOpener.Lacking shard) throws IOException {
-            var known = Objects.requireNonNull(facts.get());
-            var addresses = new LinkedHashMap<>(known.addresses());
+            var addresses = new LinkedHashMap<>(report.facts().addresses());
             ports.openAdded(shard.name(), shard.number(), addresses);
-            facts.set(facts(config, known.startedAt(), addresses));
+            report.setAddresses(addresses);
             lanes.add(loops.lane(shard.name()));
         }
 
@@ -349,28 +316,6 @@ public final class Node implements AutoCloseable {
         public void served(ShardOpener.Lacking shard) {
             registrations.start(recovered(), shard.name());
         }
-    }
-
-    private static ProcessFacts facts(ServerConfig config, Instant began, Map<String, String> addresses) {
-        return new ProcessFacts(config, ProcessHandle.current().pid(), ProcessFacts.buildVersion(), began, addresses);
-    }
-
-    private void logStarted(ProcessFacts facts) {
-        var line = new StringBuilder();
-        facts.addresses()
-                .forEach((name, address) ->
-                        line.append(' ').append(name).append('=').append(address));
-        LOG.info(
-                "node started node={} cluster={} mode={} flush={} groups={}{} transport={} loops={} millis={}",
-                config.node().self(),
-                config.node().cluster(),
-                config.node().mode().name().toLowerCase(Locale.ROOT),
-                config.node().settings().replication().flush().name().toLowerCase(Locale.ROOT),
-                recovered().config().shards(),
-                line,
-                loops.transport(),
-                config.loops().count(),
-                Duration.between(facts.startedAt(), Instant.now()).toMillis());
     }
 
     private Optional<BrokerNode> broker() {

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import io.trijet.broker.node.NodeParts;
+import io.trijet.broker.node.NodeReplicas;
+import io.trijet.replication.detector.FailureDetector;
+import io.trijet.shard.forward.Forwarder;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The two steps of a node's graceful shutdown: it transfers its leaderships, and then drains. Thread-safe.
+final class NodeShutdown {
+    private final NodeParts parts;
+    private final NodeReplicas replicas;
+    private final FailureDetector detector;
+    private final Forwarder forwarder;
+    private final AtomicBoolean isDraining = new AtomicBoolean();
+    private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
+
+    NodeShutdown(NodeParts parts, NodeReplicas replicas, FailureDetector detector) {
+        this.parts = parts;
+        this.replicas = replicas;
+        this.detector = detector;
+        forwarder = parts.requests().forwarder();
+    }
+
+    /// Prepares for shutdown: transfers all leaderships as soon as other nodes can take them, and lets clients
+    /// discover the new leaders. Until then their requests are forwarded. `whenSteppedDown` is called on a lane
+    /// once no producer is connected and nothing has been forwarded for a second, or after `atMost`; without
+    /// automatic failover it is called synchronously. It receives false if no node could take over: this node then
+    /// continues as before.
+    void stepDown(Duration atMost, Consumer<Boolean> whenSteppedDown) {
+        if (!parts.config().electsLeaders() || parts.config().members().size() == 1) {
+            whenSteppedDown.accept(true);
+            return;
+        }
+        detector.yieldLeads();
+        long deadlineNanos = parts.environment().clock().nanos() + atMost.toNanos();
+        var leads = parts.routes().leads();
+        var moves = parts.requests().moves();
+        forwarder.whenQuiet(() -> leads.isNoneHere() && !moves.hasProducers(), deadlineNanos, () -> {
+            boolean isSteppedDown = leads.isNoneHere();
+            if (!isSteppedDown) detector.stay();
+            whenSteppedDown.accept(isSteppedDown);
+        });
+    }
+
+    /// Stops acknowledging, fsyncs what was appended, and completes the requests that can be completed, including
+    /// forwarded ones. Open transactions get a second to finish; later requests are turned away. `whenDrained` runs
+    /// on a lane, or synchronously if the node is already drained: this may be called more than once.
+    void drain(Runnable whenDrained) {
+        var _ = drained.thenRun(whenDrained);
+        if (!isDraining.compareAndSet(false, true)) return;
+        parts.requests().quotas().close();
+        var router = parts.requests().router();
+        router.finishTransactions(() -> replicas.drain(() -> forwarder.whenAnswered(() -> {
+            detector.leave();
+            drained.complete(null);
+        })));
+    }
+
+    boolean isDrained() {
+        return drained.isDone();
+    }
+}
