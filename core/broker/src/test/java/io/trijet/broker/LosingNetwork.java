@@ -7,18 +7,32 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import java.lang.foreign.MemorySegment;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
-/// Loses what a node sends to certain members on certain channels.
-record LosingNetwork(Network network, BiPredicate<NodeId, String> isLost) implements Network {
-    /// For `TestCluster.Node.surroundings`.
+/// Loses messages that a node sends, or parts of their text. For `TestCluster.Node.surroundings`.
+record LosingNetwork(Network network, Loss loss) implements Network {
+    /// What is left of a message's head; empty if the message is lost.
+    interface Loss {
+        Optional<MemorySegment> apply(NodeId to, String channel, MemorySegment head);
+    }
+
     static UnaryOperator<Environment> where(BiPredicate<NodeId, String> isLost) {
+        return with((to, channel, head) -> isLost.test(to, channel) ? Optional.empty() : Optional.of(head));
+    }
+
+    static UnaryOperator<Environment> rewriting(String rewritten, UnaryOperator<String> change) {
+        return with((_, channel, head) ->
+                Optional.of(channel.equals(rewritten) ? TestClient.bytes(change.apply(TestClient.text(head))) : head));
+    }
+
+    private static UnaryOperator<Environment> with(Loss loss) {
         return usual -> new Environment(
                 usual.clock(),
                 usual.lanes(),
                 usual.disk(),
-                new LosingNetwork(usual.network(), isLost),
+                new LosingNetwork(usual.network(), loss),
                 usual.randomness(),
                 usual.meter(),
                 usual.objects(),
@@ -27,7 +41,7 @@ record LosingNetwork(Network network, BiPredicate<NodeId, String> isLost) implem
 
     @Override
     public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
-        if (!isLost.test(to, channel)) network.send(to, channel, head, body);
+        loss.apply(to, channel, head).ifPresent(left -> network.send(to, channel, left, body));
     }
 
     @Override

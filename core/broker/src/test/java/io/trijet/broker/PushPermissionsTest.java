@@ -70,7 +70,7 @@ final class PushPermissionsTest {
     @BeforeEach
     void start() {
         cluster.opener = ReplicationFactory::open;
-        cluster.node(2).surroundings = RewritingNetwork.on(
+        cluster.node(2).surroundings = LosingNetwork.rewriting(
                 NodeConfig.CLIENTS_CHANNEL, text -> omitsUsers ? text.replace("\"user\"", "\"unknown\"") : text);
         cluster.start();
         cluster.until(
