@@ -39,7 +39,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
     /// One event loop. Its thread answers; the detector's thread judges.
     private static final class Watched {
         private final SingleThreadEventLoop loop;
-        private BlockedLoopRule.State state = BlockedLoopRule.State.AT_START;
+        private volatile BlockedLoopRule.State state = BlockedLoopRule.State.AT_START;
         private volatile boolean isAsked;
         private volatile long ranNanos;
         /// Null until the loop has run once.
@@ -169,6 +169,13 @@ public final class BlockedLoopDetector implements AutoCloseable {
                 + (isInKernel()
                         ? "it is waiting for an unresponsive disk; check the file systems that hold its data and its log"
                         : "the machine is overloaded, or the process is hung"));
+    }
+
+    /// The same, unless the loops are merely busy: their clients would be served no better elsewhere. Any thread.
+    public Optional<String> hang() {
+        long now = clock.nanos();
+        return trouble()
+                .filter(_ -> loops.stream().anyMatch(one -> BlockedLoopRule.isHung(one.state, now - one.ranNanos)));
     }
 
     @Override

@@ -9,6 +9,9 @@ import java.time.Duration;
 /// loop that is running or waiting for a CPU is merely busy: on a starved machine clients are served no better
 /// elsewhere.
 final class BlockedLoopRule {
+    private static final long HUNG_WAITING_NANOS = 400_000_000L;
+    private static final long HUNG_SILENT_NANOS = 2_000_000_000L;
+
     private BlockedLoopRule() {}
 
     /// One observation, `awakeNanos` after the previous one: whether the loop has run since then, and whether
@@ -26,6 +29,12 @@ final class BlockedLoopRule {
     /// State of a loop. `contraryNanos`: for how long the observations have contradicted it.
     record State(boolean isBlocked, long contraryNanos) {
         static final State AT_START = new State(false, 0);
+    }
+
+    /// Whether a load balancer should give up a loop that has run no task for `silentNanos`. One that spins is never
+    /// blocked, so silence alone counts in the end.
+    static boolean isHung(State state, long silentNanos) {
+        return state.isBlocked || state.contraryNanos >= HUNG_WAITING_NANOS || silentNanos >= HUNG_SILENT_NANOS;
     }
 
     static State next(State before, Look look, Thresholds thresholds) {

@@ -53,6 +53,17 @@ class BlockedLoopRuleTest {
     }
 
     @Test
+    void a_balancer_gives_up_a_waiting_loop_sooner_than_a_busy_one() {
+        assertThat(isBlockedAfter(15, WANTS_PROCESSOR)).isFalse();
+        assertThat(BlockedLoopRule.isHung(state, 15 * STEP)).isFalse();
+        assertThat(BlockedLoopRule.isHung(state, 20 * STEP)).isTrue();
+
+        assertThat(isBlockedAfter(1, RUNS)).isFalse();
+        assertThat(isBlockedAfter(4, WAITS)).isFalse();
+        assertThat(BlockedLoopRule.isHung(state, 5 * STEP)).isTrue();
+    }
+
+    @Test
     void patience_is_positive() {
         assertThatThrownBy(() -> new Thresholds(Duration.ZERO, Duration.ofSeconds(1)))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -97,7 +97,7 @@ public final class NodeQueries implements MessageLocator {
     /// Why this node takes no request of a client now; empty if it does. A broker name without a leader is no reason:
     /// the others work.
     Optional<String> rejectsClients() {
-        return loops.trouble().or(() -> Readiness.rejection(node.get().map(BrokerNode::view), portTrouble.get()));
+        return loops.hang().or(() -> Readiness.rejection(node.get().map(BrokerNode::view), portTrouble.get()));
     }
 
     private List<String> unready() {
