@@ -17,7 +17,6 @@ import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// Both are counted, and logged at most once per second.
 final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.Client {
     private static final int LENGTH_BYTES = 4;
-    private static final byte TLS_HANDSHAKE = 0x16;
-    /// A length above so many times the limit is taken for garbage, not for a frame.
-    private static final int MAX_TIMES_TOO_LONG = 16;
     private static final long COMPLETE = Long.MIN_VALUE;
 
     private final RemotingLimits limits;
@@ -143,8 +139,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         }
         if (in.readableBytes() < LENGTH_BYTES || mustRead()) return;
         int length = in.getInt(in.readerIndex());
-        if (length <= 0 || isGarbage(in, length)) {
-            rejectLength(in, length);
+        if (BadFrameLength.isGarbage(length, !receivedAny, limits.frameBytes())) {
+            rejectLength(length);
         } else if (length > limits.frameBytes() - LENGTH_BYTES) {
             rejectTooLong(in, length);
         } else if (fitsWindow() && in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
@@ -233,14 +229,6 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         }
     }
 
-    /// True for a value that no RocketMQ client sends as a frame's length, usually the greeting of another
-    /// protocol.
-    private boolean isGarbage(ByteBuf in, int length) {
-        boolean isTooLong = length > limits.frameBytes() - LENGTH_BYTES;
-        boolean isGreeting = !receivedAny && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
-        return isTooLong && (isGreeting || length / MAX_TIMES_TOO_LONG >= limits.frameBytes());
-    }
-
     /// Waits for the header, answers, and drops the rest without storing it.
     private void rejectTooLong(ByteBuf in, int length) {
         if (in.readableBytes() < FrameCodec.PREFIX_BYTES) return;
@@ -253,7 +241,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
             rejectedBytes = (long) LENGTH_BYTES + length;
             skipRejected(in);
         } else {
-            rejectLength(in, length);
+            rejectLength(length);
         }
     }
 
@@ -267,28 +255,9 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         rejectedBytes -= skipped;
     }
 
-    private void rejectLength(ByteBuf in, int length) {
-        var start = in.toString(in.readerIndex(), LENGTH_BYTES, StandardCharsets.US_ASCII);
-        boolean first = !receivedAny;
-        boolean tls = first && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
-        if (tls) {
-            reject(
-                    ServerMetric.CLIENT_TLS_REFUSED,
-                    "the client uses TLS, but this port does not:"
-                            + " start the client without tls.enable, or set tls-certificate on this node");
-        } else if (first && (start.equals("PROX") || start.equals("\r\n\r\n"))) {
-            reject(
-                    ServerMetric.CLIENT_FRAMES_MALFORMED,
-                    "the client uses the PROXY protocol, but proxy-protocol-from does not list its address");
-        } else if (first && (start.equals("GET ") || start.equals("POST") || start.equals("HEAD"))) {
-            reject(
-                    ServerMetric.CLIENT_FRAMES_MALFORMED,
-                    "the client sent HTTP, but this port uses the RocketMQ remoting protocol");
-        } else {
-            reject(
-                    ServerMetric.CLIENT_FRAMES_MALFORMED,
-                    "invalid frame length " + length + ", must be from 1 to " + (limits.frameBytes() - LENGTH_BYTES));
-        }
+    private void rejectLength(int length) {
+        var bad = BadFrameLength.of(length, !receivedAny, limits.frameBytes());
+        reject(bad.metric(), bad.why());
     }
 
     private void noteUnfinished(long bytes) {
