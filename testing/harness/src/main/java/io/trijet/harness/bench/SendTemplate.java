@@ -21,6 +21,7 @@ public final class SendTemplate {
     /// Where a frame with a binary header has its opaque.
     static final int OPAQUE = FrameCodec.PREFIX_BYTES + 5;
 
+    private static final int LAST_FLAG_BYTE = OPAQUE + 7;
     private static final int ID_DIGITS = 32;
     private static final int MILLIS_DIGITS = 13;
     /// No other part of the frame looks like it.
@@ -103,6 +104,11 @@ public final class SendTemplate {
     public void stamp(byte[] target, int at, long bornMillis) {
         long rest = bornMillis;
         for (int i = MILLIS_DIGITS - 1; i >= 0; i--, rest /= 10) target[at + bornAt + i] = (byte) ('0' + rest % 10);
+    }
+
+    /// Makes the request at the start of `target` ask for no response.
+    public static void makeOneWay(byte[] target) {
+        target[LAST_FLAG_BYTE] = Frame.ONE_WAY;
     }
 
     private static void putHex(byte[] target, int at, long value) {

@@ -14,10 +14,14 @@ import java.util.Set;
 /// A running `LoadGenerator`. Used by one thread.
 record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseable {
     private static final int QUOTED_LINES = 5;
-    /// The serial collector takes at most one core from the nodes.
+    /// The serial collector takes at most one core from the nodes. Most sends end before it runs.
     private static final List<String> JVM_OPTIONS = List.of(
-            "-Xms1g",
-            "-Xmx2g",
+            "-Xms3g",
+            "-Xmx3g",
+            "-Xmn2g",
+            "-XX:+AlwaysPreTouch",
+            "-XX:+UseTransparentHugePages",
+            "-XX:MaxTenuringThreshold=1",
             "-XX:MaxDirectMemorySize=2g",
             "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 final class LeanRemotingChannel implements SendChannel {
     private final OfferRound round;
     private final LeanSocket link;
+    private final boolean isOneWay;
     /// One for each queue, all of one length.
     private final List<SendTemplate> templates;
     /// Only for a closed loop, whose window bounds it. In an open loop the number tells when a send started.
@@ -28,20 +29,23 @@ final class LeanRemotingChannel implements SendChannel {
     private final byte[] request;
     private int sentCount;
 
-    private LeanRemotingChannel(OfferRound round, LeanSocket link, List<SendTemplate> templates) {
+    private LeanRemotingChannel(OfferRound round, LeanSocket link, List<SendTemplate> templates, boolean isOneWay) {
+        this.isOneWay = isOneWay;
         this.round = round;
         this.link = link;
         this.templates = templates;
         this.request = new byte[templates.getFirst().bytes()];
     }
 
-    static SendChannel.Source to(String brokerName, Address leader, int bodyBytes) {
-        var body = NumberedBody.blank(bodyBytes);
+    static SendChannel.Source to(String brokerName, Address leader, GeneratorPlan plan) {
+        var body = NumberedBody.blank(plan.bodyBytes());
         var templates = IntStream.range(0, GeneratorPlan.QUEUES)
                 .mapToObj(queue -> SendTemplate.of(GeneratorPlan.TOPIC, brokerName, queue, 1, body, Fields.NONE))
                 .toList();
         return round -> {
-            var channel = new LeanRemotingChannel(round, LeanSocket.connect(leader), templates);
+            // A closed loop needs responses.
+            boolean isOneWay = plan.kind().isOneWay() && !round.offer().isClosedLoop();
+            var channel = new LeanRemotingChannel(round, LeanSocket.connect(leader), templates, isOneWay);
             channel.link.startReading(round, channel::readFrame);
             return channel;
         };
@@ -53,7 +57,9 @@ final class LeanRemotingChannel implements SendChannel {
         var template = templates.get(sentCount++ % templates.size());
         template.write(request, 0, number, round.offer().id(), number);
         template.stamp(request, 0, round.epochMillis(startNanos));
+        if (isOneWay) SendTemplate.makeOneWay(request);
         link.out().write(NumberedBody.mark(request, round.offer().id(), number));
+        if (isOneWay) round.ended(number, SendEnd.ONE_WAY, startNanos);
     }
 
     private void readFrame() throws IOException {

@@ -63,9 +63,9 @@ public final class LoadGenerator implements Callable<Integer> {
             case ASYNC -> List.of(new OfficialChannels(plan).asynchronous());
             case ONE_WAY -> List.of(new OfficialChannels(plan).oneWay());
             case GRPC -> List.of(new OfficialChannels(plan).grpc());
-            case LEAN ->
+            case LEAN, LEAN_ONE_WAY ->
                 Connections.admin(plan.nameServers()).leaders().entrySet().stream()
-                        .map(leader -> LeanRemotingChannel.to(leader.getKey(), leader.getValue(), plan.bodyBytes()))
+                        .map(leader -> LeanRemotingChannel.to(leader.getKey(), leader.getValue(), plan))
                         .toList();
             case LEAN_GRPC ->
                 Stream.of(plan.endpoints().split(";", -1))

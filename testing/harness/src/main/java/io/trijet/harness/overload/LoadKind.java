@@ -13,6 +13,7 @@ enum LoadKind {
     ONE_WAY,
     GRPC,
     LEAN,
+    LEAN_ONE_WAY,
     LEAN_GRPC;
 
     static LoadKind parse(String word) {
@@ -31,7 +32,11 @@ enum LoadKind {
         return this == GRPC || this == LEAN_GRPC;
     }
 
+    boolean isOneWay() {
+        return this == ONE_WAY || this == LEAN_ONE_WAY;
+    }
+
     boolean isLean() {
-        return this == LEAN || this == LEAN_GRPC;
+        return this == LEAN || this == LEAN_ONE_WAY || this == LEAN_GRPC;
     }
 }

@@ -35,6 +35,8 @@ final class OfficialChannels {
     static DefaultMQProducer producer(String nameServers, String topic) throws Failure {
         var producer = new DefaultMQProducer(topic);
         producer.setNamesrvAddr(nameServers);
+        // Otherwise each thread's first send fetches the route, one thread after another and within its time-out.
+        producer.setTopics(List.of(topic));
         producer.setInstanceName(UUID.randomUUID().toString());
         try {
             producer.start();

@@ -54,7 +54,7 @@ public final class OverloadCommand implements Callable<Integer> {
                 "cold: 128 synchronous threads on a cluster that has just started",
                 "async, one-way: the official remoting producer",
                 "grpc: the official version 5 producer, asynchronously",
-                "lean, lean-grpc: built-in clients, for rates that official ones cannot offer",
+                "lean, lean-one-way, lean-grpc: built-in clients, for rates that official ones cannot offer",
                 "(default: all)"
             })
     private List<String> loads =

@@ -114,9 +114,7 @@ final class OverloadRun {
         var observed = observe(offer, baseline);
         var sends = generator.verify();
         var polite = polite(offer, observed);
-        var useful = kind == LoadKind.ONE_WAY
-                ? observed.usage.storedPerSecond()
-                : Optional.of(sends.acknowledgedPerSecond());
+        var useful = kind.isOneWay() ? observed.usage.storedPerSecond() : Optional.of(sends.acknowledgedPerSecond());
         var ofPeak = baseline.flatMap(base -> useful.map(rate -> rate / base.peakPerSecond));
         var step = new OverloadStep(
                 name,
