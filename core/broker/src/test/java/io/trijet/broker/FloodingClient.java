@@ -42,6 +42,11 @@ final class FloodingClient implements Connection, SendBacklog.Source {
     private final List<Long> sentNanos = new ArrayList<>();
     private boolean isPaused;
 
+    int version = FrameCodec.VERSION;
+
+    /// How far the client's request numbers advance with each one-way send.
+    int opaqueStep = 1;
+
     int acknowledged;
     int acknowledgedLate;
     final List<String> busy = new ArrayList<>();
@@ -86,8 +91,8 @@ final class FloodingClient implements Connection, SendBacklog.Source {
                     HeaderEncoding.ROCKETMQ,
                     RequestCode.SEND_MESSAGE_V2,
                     Language.JAVA,
-                    FrameCodec.VERSION,
-                    sentNanos.size(),
+                    version,
+                    sentNanos.size() * opaqueStep,
                     flag,
                     null,
                     fields,

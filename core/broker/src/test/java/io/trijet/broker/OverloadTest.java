@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A producer offers much more than slow disks can take, to the leader (node 0) or to a node that forwards.
@@ -72,6 +73,21 @@ final class OverloadTest {
         cluster.until(flood::isIdle);
 
         assertThat(FloodingClient.stored(cluster)).isEqualTo(8_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"473, true", "472, false"})
+    void one_way_sends_are_dropped_and_counted_only_if_their_client_would_hang(int version, boolean drops) {
+        var flood = connect(0);
+        flood.version = version;
+        flood.opaqueStep = 64;
+
+        offer(flood, 1, Frame.ONE_WAY);
+        cluster.until(flood::isIdle);
+
+        long dropped = cluster.node(0).count(BrokerMetric.SENDS_REFUSED_ONE_WAY);
+        assertThat(dropped > 0).isEqualTo(drops);
+        assertThat(FloodingClient.stored(cluster) + dropped).isEqualTo(4_000);
     }
 
     @Test

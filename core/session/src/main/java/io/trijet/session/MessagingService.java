@@ -216,6 +216,7 @@ public final class MessagingService implements CallService {
         public void request(byte[] bytes) {
             call.guard(() -> {
                 var request = RequestParser.parse(call.method(), bytes);
+                if (request.orElse(null) instanceof SendMessageRequest send && sends.shedsOnArrival(send, call)) return;
                 call.offer(() -> request.ifPresentOrElse(
                         known -> admit(known, call),
                         () -> call.reject(

@@ -8,12 +8,17 @@ import com.google.protobuf.ByteString;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.SendMessageResponse;
+import io.trijet.session.call.Times;
 import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A version 5 producer begins more sends than its window holds, on slow disks.
 final class SendOverloadTest {
@@ -49,6 +54,28 @@ final class SendOverloadTest {
         assertThat(calls.stream().map(call -> response(call).getEntries(0).getOffset()))
                 .isSorted()
                 .endsWith(21L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, TOO_MANY_REQUESTS", "30, OK"})
+    void a_send_that_has_spent_half_of_its_time_before_it_is_read_is_busy_and_not_stored(int seconds, Code last) {
+        var clock = cluster.node(0).machine().clock();
+        long firstMillis = clock.wallMillis();
+        var codes = new ArrayList<Code>();
+
+        while (clock.wallMillis() < firstMillis + 2_800) {
+            flood.connection().backlog().paused(clock.nanos());
+            var message =
+                    flood.message(TOPIC, system -> system.setBornTimestamp(Times.point(firstMillis + codes.size())));
+            var request = SendMessageRequest.newBuilder().addMessages(message).build();
+            codes.add(response(flood.begin(request, Duration.ofSeconds(seconds)))
+                    .getStatus()
+                    .getCode());
+            cluster.pass(Duration.ofMillis(100));
+        }
+
+        assertThat(codes).startsWith(Code.OK).endsWith(last);
+        assertThat(flood.send(TOPIC, _ -> {}).getOffset()).isEqualTo(1 + Collections.frequency(codes, Code.OK));
     }
 
     @Test

@@ -66,6 +66,10 @@ final class TestClient {
         caller = Caller.of(connection, name -> headers.getOrDefault(name, ""));
     }
 
+    GrpcClientConnection connection() {
+        return connection;
+    }
+
     static Resource named(String name) {
         return Resource.newBuilder().setName(name).build();
     }

@@ -33,6 +33,10 @@ public final class Call {
     private final Responder responder;
     private final List<Runnable> whenOver = new ArrayList<>();
     private Runnable whenCutOff = () -> {};
+
+    /// Written before the call reaches the lane.
+    private long waitedNanos;
+
     private boolean isOver;
     private boolean isCancelled;
 
@@ -64,9 +68,19 @@ public final class Call {
         return leftNanos() < -WAY_NANOS;
     }
 
+    /// The time that its client gave it. Any thread.
+    public long timeoutNanos() {
+        return deadlineNanos + WAY_NANOS - beganNanos;
+    }
+
+    /// Notes that its client made the call so long ago, which may be before its headers were read.
+    public void hasWaited(long nanos) {
+        waitedNanos = Math.max(0, nanos - (lane.nanos() - beganNanos));
+    }
+
     /// Whether two thirds of its time have passed.
     public boolean isRunningOut() {
-        return 3 * leftNanos() < deadlineNanos - beganNanos;
+        return 3 * (leftNanos() - waitedNanos) < deadlineNanos - beganNanos;
     }
 
     /// Whether it is answered or cancelled.

@@ -2,15 +2,22 @@
 package io.trijet.session.call;
 
 import io.trijet.environment.Address;
+import io.trijet.shard.overload.SendBacklog;
 import io.trijet.shard.request.CloseListeners;
 
 /// One network connection of a version 5 client, for state that outlives a call. Any thread.
 public final class GrpcClientConnection {
     private final Address remote;
     private final boolean isTls;
+    private final SendBacklog backlog;
     private final CloseListeners closings = new CloseListeners();
 
     public GrpcClientConnection(Address remote, boolean isTls) {
+        this(remote, isTls, new SendBacklog());
+    }
+
+    public GrpcClientConnection(Address remote, boolean isTls, SendBacklog backlog) {
+        this.backlog = backlog;
         this.remote = remote;
         this.isTls = isTls;
     }
@@ -21,6 +28,11 @@ public final class GrpcClientConnection {
 
     public boolean isTls() {
         return isTls;
+    }
+
+    /// Owned by the transport's thread.
+    public SendBacklog backlog() {
+        return backlog;
     }
 
     public boolean isClosed() {

@@ -4,14 +4,19 @@ package io.trijet.session.send;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
 import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.SendMessageRequest;
+import io.trijet.grpc.wire.SendMessageResponse;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
+import io.trijet.session.call.Times;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.overload.ClientWindow;
 import io.trijet.shard.overload.InFlightLimit;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
@@ -20,6 +25,12 @@ import java.util.SequencedMap;
 /// The transport keeps reading, so the connection's other calls go on. A call that has used two thirds of its time here
 /// is rejected as busy, while its client still waits. Owned by the session lane.
 public final class SendQueues {
+    /// The response to a send that is shed.
+    public static final List<SendMessageResponse> BUSY = List.of(SendMessageResponse.newBuilder()
+            .setStatus(Statuses.of(
+                    Code.TOO_MANY_REQUESTS, "[OVERLOAD] the send waited too long behind others; send less at once"))
+            .build());
+
     /// The objects of a call, beside the bytes of its request.
     private static final int CALL_BYTES = 1 << 10;
 
@@ -37,6 +48,25 @@ public final class SendQueues {
         this.lane = lane;
         limit = new InFlightLimit(environment.clock(), environment.memory());
         meter = environment.meter();
+    }
+
+    /// Returns true if it rejects the call, which has spent half of its time in the sockets and in its client. A
+    /// deadline does not show that time. On the transport's thread.
+    public boolean shedsOnArrival(SendMessageRequest request, Call call) {
+        var backlog = call.caller().connection().backlog();
+        if (!backlog.exists() || request.getMessagesCount() == 0) return false;
+        long bornMillis =
+                Times.millis(request.getMessages(0).getSystemProperties().getBornTimestamp());
+        if (bornMillis <= 0) return false;
+        boolean isLate = backlog.isLate(bornMillis, lane.nanos(), call.timeoutNanos() / 2, call.timeoutNanos() / 6);
+        if (isLate) call.post(() -> shed(call));
+        else call.hasWaited(backlog.waitedNanos());
+        return isLate;
+    }
+
+    private void shed(Call call) {
+        meter.add(BrokerMetric.SENDS_SHED, 1);
+        call.answer(BUSY);
     }
 
     /// Runs `work` now or later, unless the call is rejected or cancelled first.
@@ -96,11 +126,6 @@ public final class SendQueues {
                 else begin(next);
             }
             resumeLater();
-        }
-
-        private void shed(Call call) {
-            meter.add(BrokerMetric.SENDS_SHED, 1);
-            call.reject(Code.TOO_MANY_REQUESTS, "[OVERLOAD] the send waited too long behind others; send less at once");
         }
     }
 }

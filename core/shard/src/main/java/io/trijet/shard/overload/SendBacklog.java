@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.overload;
 
+import org.jspecify.annotations.Nullable;
+
 /// Estimates how long the sends of one connection have waited in sockets and in the client before the node read them.
 ///
 /// Clients stamp each send with their own clock. The estimate is how far these stamps have fallen behind the node's
 /// clock since the backlog began, so the clocks need not agree. A client may also set any stamp, so the estimate counts
 /// only once the node has been behind that connection for a second without a break. Owned by the connection's loop.
+
 public final class SendBacklog {
     static final long STANDING_NANOS = 1_000_000_000L;
 
@@ -16,11 +19,12 @@ public final class SendBacklog {
     static final long MAX_ALL_LATE_NANOS = 30_000_000_000L;
 
     /// Stamps of a client's threads may be out of order by this much. A clock advances by more during the patience.
-    private static final long SLACK_MILLIS = 500;
+    static final long SLACK_MILLIS = 500;
 
-    /// Late sends are served for this long before any is shed. A burst ends by itself, and its client may still wait
-    /// (as in CoDel, RFC 8289).
-    static final long GRACE_NANOS = 2_500_000_000L;
+    /// After a send that is shed, so many more are if they follow within that time. They have waited about as long.
+    static final int UNREAD_SENDS = 63;
+
+    static final long UNREAD_NANOS = 50_000_000L;
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -38,6 +42,7 @@ public final class SendBacklog {
     private State state = State.NONE;
     private long beganNanos;
     private long pausedNanos;
+    private boolean hasPaused;
     // The last send that was in time, and whether a stamp has since been older.
     private long inTimeNanos;
     private long inTimeBornMillis;
@@ -48,6 +53,12 @@ public final class SendBacklog {
     private long leastLagMillis;
     private long leastLagBornMillis;
 
+    private long waitedMillis;
+    private int unreadSends;
+
+    /// Null until the first one-way send.
+    private @Nullable OneWayBacklog oneWay;
+
     /// The node stopped reading although a request was there.
     public void paused(long nowNanos) {
         if (state == State.NONE || nowNanos - pausedNanos > PATIENCE_NANOS) {
@@ -57,6 +68,7 @@ public final class SendBacklog {
             isShedding = false;
         }
         pausedNanos = nowNanos;
+        hasPaused = true;
     }
 
     /// The node has read all that has arrived. That does not end a standing backlog, which is mostly in the client.
@@ -69,7 +81,8 @@ public final class SendBacklog {
     }
 
     /// Takes the stamp of the next send, and returns whether to shed it for having waited beyond `maxWaitNanos`.
-    public boolean isLate(long bornMillis, long nowNanos, long maxWaitNanos) {
+    /// Late sends are first served for `graceNanos`, because a burst ends by itself (as in CoDel, RFC 8289).
+    public boolean isLate(long bornMillis, long nowNanos, long maxWaitNanos, long graceNanos) {
         long lagMillis = nowNanos / 1_000_000 - bornMillis;
         if (lagMillis < leastLagMillis) {
             leastLagMillis = lagMillis;
@@ -81,19 +94,40 @@ public final class SendBacklog {
         }
         if (state != State.STANDING) return false;
         // Stamps that stand still or go back do not come from a clock.
-        boolean isLate = bornMillis > leastLagBornMillis && lagMillis - leastLagMillis > maxWaitNanos / 1_000_000;
+        waitedMillis = bornMillis > leastLagBornMillis ? lagMillis - leastLagMillis : 0;
+        boolean isLate = waitedMillis > maxWaitNanos / 1_000_000;
         if (isLate) hasGoneBack |= bornMillis < inTimeBornMillis - SLACK_MILLIS;
         else noteInTime(bornMillis, nowNanos);
-        updateShedding(isLate, nowNanos);
+        updateShedding(isLate, nowNanos, graceNanos);
         if (isOver(bornMillis, nowNanos)) state = State.NONE;
-        return isLate && isShedding && state == State.STANDING;
+        boolean sheds = isLate && isShedding && state == State.STANDING;
+        unreadSends = sheds ? UNREAD_SENDS : 0;
+        return sheds;
     }
 
-    private void updateShedding(boolean isLate, long nowNanos) {
+    /// Whether to shed the next send without reading its stamp, for a protocol in which that is expensive.
+    public boolean shedsUnread(long nowNanos) {
+        if (unreadSends == 0 || nowNanos - lateNanos > UNREAD_NANOS) return false;
+        unreadSends--;
+        return true;
+    }
+
+    /// How long the send that `isLate` saw last has waited; 0 unless sends are being shed.
+    public long waitedNanos() {
+        return isShedding && state == State.STANDING ? waitedMillis * 1_000_000 : 0;
+    }
+
+    /// Takes the next one-way send of a client that cannot be slowed, and returns whether to drop it.
+    boolean isExcess(int opaque, long bornMillis, long nowNanos) {
+        if (oneWay == null) oneWay = new OneWayBacklog();
+        return oneWay.isExcess(opaque, bornMillis, nowNanos, hasPaused && nowNanos - pausedNanos <= PATIENCE_NANOS);
+    }
+
+    private void updateShedding(boolean isLate, long nowNanos, long graceNanos) {
         if (isLate) lateNanos = nowNanos;
         if (isShedding) {
             isShedding = nowNanos - lateNanos < STANDING_NANOS;
-        } else if (nowNanos - inTimeNanos > GRACE_NANOS) {
+        } else if (nowNanos - inTimeNanos > graceNanos) {
             isShedding = true;
             inTimeNanos = nowNanos;
         }

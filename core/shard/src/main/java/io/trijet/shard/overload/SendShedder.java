@@ -10,6 +10,7 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.name.Language;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -18,10 +19,17 @@ import io.trijet.shard.config.NodeConfig;
 /// them.
 ///
 /// Otherwise every send of a client that keeps offering too much would be stored just after that client gave it up. A
-/// one-way send has no time-out and no retry, so it is never shed. Thread-safe.
+/// one-way send has no time-out and no retry, so it is dropped only to keep its client from hanging (`OneWayBacklog`).
+/// Thread-safe.
 public final class SendShedder {
     private static final Response BUSY =
             Response.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] max-send-wait exceeded; send less at once");
+
+    /// The official asynchronous producer still accepts a response one second after its time-out.
+    static final long GRACE_NANOS = 2_500_000_000L;
+
+    /// From 5.3.0 on, the Java client queues one-way sends instead of blocking their sender.
+    private static final int FIRST_QUEUEING_VERSION = 473;
 
     private final NodeConfig config;
     private final Clock clock;
@@ -35,15 +43,25 @@ public final class SendShedder {
 
     /// Returns true if it has rejected the request. On the connection's loop.
     public boolean sheds(Frame frame, Connection connection) {
-        if (!(connection instanceof SendBacklog.Source source)
-                || !source.backlog().exists()) return false;
-        if (frame.isOneWay() || frame.isResponse()) return false;
+        if (!(connection instanceof SendBacklog.Source source) || frame.isResponse()) return false;
+        if (frame.isOneWay()) return drops(frame, source.backlog());
+        if (!source.backlog().exists()) return false;
         long bornMillis = bornMillis(frame);
         if (bornMillis <= 0
                 || !source.backlog()
-                        .isLate(bornMillis, clock.nanos(), config.limits().get(Limit.MAX_SEND_WAIT))) return false;
+                        .isLate(bornMillis, clock.nanos(), config.limits().get(Limit.MAX_SEND_WAIT), GRACE_NANOS))
+            return false;
         meter.add(BrokerMetric.SENDS_SHED, 1);
         connection.push(FrameCodec.encodeResponse(frame, BUSY));
+        return true;
+    }
+
+    private boolean drops(Frame frame, SendBacklog backlog) {
+        if (!frame.language().equals(Language.JAVA) || frame.version() < FIRST_QUEUEING_VERSION) return false;
+        long bornMillis = bornMillis(frame);
+        if (bornMillis <= 0 || !backlog.isExcess(frame.opaque(), bornMillis, clock.nanos())) return false;
+        meter.add(BrokerMetric.SENDS_SHED, 1);
+        meter.add(BrokerMetric.SENDS_REFUSED_ONE_WAY, 1);
         return true;
     }
 

@@ -21,8 +21,11 @@ final class SendBacklogTest {
         var late = new ArrayList<Long>();
         for (long millis = 0; millis < 10_000; millis += 100) {
             backlog.paused(millis * 1_000_000);
-            if (backlog.isLate(CLIENT_MILLIS + stampAt.applyAsLong(millis), millis * 1_000_000, MAX_WAIT_NANOS))
-                late.add(millis);
+            if (backlog.isLate(
+                    CLIENT_MILLIS + stampAt.applyAsLong(millis),
+                    millis * 1_000_000,
+                    MAX_WAIT_NANOS,
+                    SendShedder.GRACE_NANOS)) late.add(millis);
             if (drains && millis % 500 == 0) backlog.drained();
         }
         return late;
@@ -71,14 +74,26 @@ final class SendBacklogTest {
     }
 
     @Test
+    void only_a_few_sends_right_after_a_shed_one_are_shed_unread() {
+        assertThat(backlog.shedsUnread(0)).isFalse();
+        long shedNanos = lateAt(millis -> millis / 2, false).getLast() * 1_000_000;
+
+        assertThat(backlog.shedsUnread(shedNanos + SendBacklog.UNREAD_NANOS + 1))
+                .isFalse();
+        for (int i = 0; i < SendBacklog.UNREAD_SENDS; i++)
+            assertThat(backlog.shedsUnread(shedNanos)).isTrue();
+        assertThat(backlog.shedsUnread(shedNanos)).isFalse();
+    }
+
+    @Test
     void shedding_ends_with_the_pauses() {
         lateAt(millis -> millis / 2, false);
 
-        assertThat(backlog.isLate(CLIENT_MILLIS + 10_000, 12_000_000_000L, MAX_WAIT_NANOS))
+        assertThat(backlog.isLate(CLIENT_MILLIS + 10_000, 12_000_000_000L, MAX_WAIT_NANOS, SendShedder.GRACE_NANOS))
                 .isTrue();
-        assertThat(backlog.isLate(CLIENT_MILLIS + 12_000, 12_000_000_000L, MAX_WAIT_NANOS))
+        assertThat(backlog.isLate(CLIENT_MILLIS + 12_000, 12_000_000_000L, MAX_WAIT_NANOS, SendShedder.GRACE_NANOS))
                 .isFalse();
-        assertThat(backlog.isLate(CLIENT_MILLIS + 12_000, 14_000_000_000L, MAX_WAIT_NANOS))
+        assertThat(backlog.isLate(CLIENT_MILLIS + 12_000, 14_000_000_000L, MAX_WAIT_NANOS, SendShedder.GRACE_NANOS))
                 .isFalse();
         assertThat(backlog.exists()).isFalse();
     }

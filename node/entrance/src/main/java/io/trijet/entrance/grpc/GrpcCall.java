@@ -17,6 +17,8 @@ import io.trijet.session.call.Method;
 import io.trijet.session.call.RequestParser;
 import io.trijet.session.call.Responder;
 import io.trijet.session.call.Statuses;
+import io.trijet.session.send.SendQueues;
+import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
 import java.io.IOException;
 import java.util.List;
@@ -79,8 +81,17 @@ final class GrpcCall implements Responder {
                             : "unknown method " + path);
         else {
             method = known.get();
-            if (isWithinLimits(ofConnection, ofLoop)) open(headers);
+            if (!isShed() && isWithinLimits(ofConnection, ofLoop)) open(headers);
         }
+    }
+
+    private boolean isShed() {
+        if (method != Method.SEND_MESSAGE
+                || !connection.client().backlog().shedsUnread(connection.loop().nanos())) return false;
+        connection.loop().meter().add(BrokerMetric.SENDS_SHED, 1);
+        reader.close();
+        connection.context().executor().execute(() -> finish(SendQueues.BUSY));
+        return true;
     }
 
     private boolean isWithinLimits(int ofConnection, int ofLoop) {

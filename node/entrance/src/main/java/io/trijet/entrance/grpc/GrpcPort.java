@@ -13,6 +13,7 @@ import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.session.call.CallService;
 import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.MessageClasses;
+import io.trijet.shard.overload.SendBacklog;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -76,10 +77,10 @@ public final class GrpcPort {
         return isPrepared;
     }
 
-    private void accept(Channel channel) {
+    private void accept(Channel channel, SendBacklog backlog) {
         if (!ConnectionMemory.of(channel).admitObjects(HTTP2_BYTES)) return;
         var ofLoop = Objects.requireNonNull(connections.get(channel.eventLoop()), "accepted on a foreign loop");
-        channel.pipeline().addLast(new SharedPortTls(tls, ofLoop));
+        channel.pipeline().addLast(new SharedPortTls(tls, ofLoop, backlog));
     }
 
     /// Ends all connections, so that clients go to other nodes.

@@ -12,6 +12,7 @@ import io.trijet.runtime.buffer.CountedTls;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.tls.TlsMode;
 import io.trijet.session.call.GrpcClientConnection;
+import io.trijet.shard.overload.SendBacklog;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +29,12 @@ final class SharedPortTls extends ByteToMessageDecoder {
 
     private final GrpcTls tls;
     private final GrpcConnections loop;
+    private final SendBacklog backlog;
     private @Nullable Future<?> deadline;
     private boolean isDecided;
 
-    SharedPortTls(GrpcTls tls, GrpcConnections loop) {
+    SharedPortTls(GrpcTls tls, GrpcConnections loop, SendBacklog backlog) {
+        this.backlog = backlog;
         this.tls = tls;
         this.loop = loop;
     }
@@ -112,7 +115,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
     private void makeWay(ChannelHandlerContext ctx, boolean isTls) {
         var remote = ProxyHeader.clientOf(ctx.channel());
         ctx.pipeline()
-                .addLast(GrpcConnection.of(loop, new GrpcClientConnection(remote, isTls)))
+                .addLast(GrpcConnection.of(loop, new GrpcClientConnection(remote, isTls, backlog)))
                 .remove(this);
     }
 }

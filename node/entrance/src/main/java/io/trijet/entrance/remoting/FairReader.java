@@ -5,8 +5,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.trijet.runtime.buffer.ConnectionMemory;
+import io.trijet.shard.overload.SendBacklog;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Makes a connection of another protocol take turns with the loop's other clients, piece by piece.
@@ -18,6 +20,8 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
 
     private final FairScheduler turns;
     private final ConnectionMemory memory;
+    private final SendBacklog backlog;
+    private final LongSupplier nanos;
 
     /// Not empty exactly while the connection waits for its turn.
     private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>(1);
@@ -27,7 +31,9 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
     /// This handler, and not a later one, has turned reading off.
     private boolean hasPaused;
 
-    FairReader(FairScheduler turns, ConnectionMemory memory) {
+    FairReader(FairScheduler turns, ConnectionMemory memory, SendBacklog backlog, LongSupplier nanos) {
+        this.backlog = backlog;
+        this.nanos = nanos;
         this.memory = memory;
         this.turns = turns;
     }
@@ -49,6 +55,13 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
             var first = unread.getFirst();
             ctx.fireChannelRead(first.readableBytes() > PIECE_BYTES ? first.readRetainedSlice(PIECE_BYTES) : take());
         }
+        if (!unread.isEmpty()) backlog.paused(nanos.getAsLong());
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        if (unread.isEmpty()) backlog.drained();
+        ctx.fireChannelReadComplete();
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.trijet.runtime.text.RejectionLog;
 import io.trijet.runtime.tls.PortTls;
 import io.trijet.runtime.tls.TlsMode;
 import io.trijet.shard.overload.InFlightLimit;
+import io.trijet.shard.overload.SendBacklog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -108,10 +110,18 @@ public final class Listener implements AutoCloseable {
     }
 
     /// Like `listen`, for another protocol: `setUp` gets each connection that is admitted, on its loop.
-    public Address listenWith(Address address, Consumer<Channel> setUp) throws IOException {
-        Consumer<Channel> takeTurns = channel ->
-                channel.pipeline().addLast(new FairReader(clientsOf(channel).turns(), ConnectionMemory.of(channel)));
-        return listen(address, bootstrap(takeTurns.andThen(setUp), loops.group()));
+    public Address listenWith(Address address, BiConsumer<Channel, SendBacklog> setUp) throws IOException {
+        Consumer<Channel> takeTurns = channel -> {
+            var backlog = new SendBacklog();
+            channel.pipeline()
+                    .addLast(new FairReader(
+                            clientsOf(channel).turns(),
+                            ConnectionMemory.of(channel),
+                            backlog,
+                            clientsOf(channel)::now));
+            setUp.accept(channel, backlog);
+        };
+        return listen(address, bootstrap(takeTurns, loops.group()));
     }
 
     private ClientChannels clientsOf(Channel channel) {

@@ -14,6 +14,7 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.runtime.buffer.ClientPortMemory;
 import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.runtime.text.RejectionLog;
+import io.trijet.shard.overload.SendBacklog;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class FairReaderTest {
     private static final String PIECE = "x".repeat(FairReader.PIECE_BYTES);
 
     private final MemoryBudget budget = MemoryBudget.standard();
+    private final SendBacklog backlog = new SendBacklog();
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ArrayDeque<Runnable> passEnds = new ArrayDeque<>();
     private final List<String> pieces = new ArrayList<>();
@@ -47,12 +49,15 @@ final class FairReaderTest {
         var turns = new FairScheduler(clock, new FairScheduler.Passes(passEnds::add, Runnable::run));
         var rejections = new RejectionLog(LoggerFactory.getLogger(FairReaderTest.class), clock);
         var memory = new ClientPortMemory(budget, new CountingMeter(), rejections).open(channel);
-        channel.pipeline().addLast(new FairReader(turns, memory), new SimpleChannelInboundHandler<ByteBuf>() {
-            @Override
-            protected void channelRead0(ChannelHandlerContext ctx, ByteBuf piece) {
-                pieces.add(piece.toString(StandardCharsets.US_ASCII));
-            }
-        });
+        channel.pipeline()
+                .addLast(
+                        new FairReader(turns, memory, backlog, clock::nanos),
+                        new SimpleChannelInboundHandler<ByteBuf>() {
+                            @Override
+                            protected void channelRead0(ChannelHandlerContext ctx, ByteBuf piece) {
+                                pieces.add(piece.toString(StandardCharsets.US_ASCII));
+                            }
+                        });
     }
 
     private ByteBuf receive(String text) {
@@ -91,6 +96,18 @@ final class FairReaderTest {
 
         assertThat(pieces).containsExactly(PIECE, "rest");
         assertThat(channel.config().isAutoRead()).isFalse();
+    }
+
+    @Test
+    void a_backlog_lasts_until_the_socket_has_been_read_to_its_end() {
+        receive(PIECE + "rest");
+        nextPass();
+        assertThat(backlog.exists()).isTrue();
+
+        nextPass();
+        receive("next");
+
+        assertThat(backlog.exists()).isFalse();
     }
 
     @Test
