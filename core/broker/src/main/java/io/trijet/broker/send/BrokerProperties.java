@@ -56,7 +56,8 @@ public final class BrokerProperties {
         var clean = properties.containsAny(OURS) ? without(properties) : properties;
         var stamped = clean.plus(constant);
         if (clean.contains(PropertyNames.UNIQUE_KEY)) return stamped;
-        return stamped.with(PropertyNames.UNIQUE_KEY, ids.next(Instant.ofEpochMilli(clock.wallMillis())));
+        var id = ids.next(Instant.ofEpochMilli(clock.wallMillis()));
+        return stamped.plus(MessageProperties.of(PropertyNames.UNIQUE_KEY, id));
     }
 
     private static MessageProperties without(MessageProperties properties) {

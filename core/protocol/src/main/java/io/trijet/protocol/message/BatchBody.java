@@ -5,6 +5,7 @@ import static io.trijet.protocol.message.WireLayouts.INT;
 import static io.trijet.protocol.message.WireLayouts.SHORT;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,32 +26,33 @@ public final class BatchBody {
     /// Splits a batch of at most `maxMessages`. Checks every length; no bytes may be left over.
     public static List<Part> split(MemorySegment batch, int maxMessages) {
         var parts = new ArrayList<Part>();
-        for (long at = 0; at < batch.byteSize(); ) {
+        var buffer = batch.asByteBuffer();
+        for (int at = 0; at < batch.byteSize(); ) {
             if (parts.size() == maxMessages) throw malformed(at, "more than " + maxMessages + " messages");
-            long available = batch.byteSize() - at;
-            long size = available < FIXED_BYTES ? available : batch.get(INT, at);
+            int available = buffer.limit() - at;
+            int size = available < FIXED_BYTES ? available : buffer.getInt(at);
             if (size < FIXED_BYTES || size > available)
                 throw malformed(at, "invalid size " + size + " with " + available + " bytes left");
-            parts.add(readPart(batch, at, size));
+            parts.add(readPart(batch, buffer, at, size));
             at += size;
         }
         if (parts.isEmpty()) throw malformed(0, "no message");
         return parts;
     }
 
-    private static Part readPart(MemorySegment batch, long at, long size) {
-        long bodyBytes = batch.get(INT, at + 16);
+    private static Part readPart(MemorySegment batch, ByteBuffer buffer, int at, int size) {
+        int bodyBytes = buffer.getInt(at + 16);
         if (bodyBytes < 0 || bodyBytes > size - FIXED_BYTES)
             throw malformed(at, "invalid body length of " + bodyBytes + " bytes");
-        long propertiesAt = at + 20 + bodyBytes;
-        long propertiesBytes = batch.get(SHORT, propertiesAt);
+        int propertiesAt = at + 20 + bodyBytes;
+        int propertiesBytes = buffer.getShort(propertiesAt);
         if (propertiesBytes != size - FIXED_BYTES - bodyBytes)
             throw malformed(
                     at, "invalid properties length of " + propertiesBytes + " bytes in a message of size " + size);
+        var properties = new byte[propertiesBytes];
+        buffer.get(propertiesAt + 2, properties);
         return new Part(
-                batch.get(INT, at + 12),
-                batch.asSlice(at + 20, bodyBytes),
-                MessageProperties.ofEncoded(batch.asSlice(propertiesAt + 2, propertiesBytes)));
+                buffer.getInt(at + 12), batch.asSlice(at + 20, bodyBytes), MessageProperties.ofEncoded(properties));
     }
 
     /// Size of the result of `encode`.

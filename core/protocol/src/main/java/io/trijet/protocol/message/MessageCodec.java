@@ -8,6 +8,7 @@ import static io.trijet.protocol.message.WireLayouts.SHORT;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,18 +27,18 @@ import java.util.zip.CRC32;
 /// Methods that read single fields trust the bytes, since the log checks its records; `decode` does not.
 public final class MessageCodec {
     private static final int MAGIC_V1 = 0xDAA320A7;
-    private static final int MAGIC_V2 = 0xDAA320AB;
+    static final int MAGIC_V2 = 0xDAA320AB;
     private static final int MAX_TOPIC_V1 = Byte.MAX_VALUE;
 
-    private static final long MAGIC = 4;
-    private static final long CRC = 8;
-    private static final long QUEUE_ID = 12;
-    private static final long FLAG = 16;
-    private static final long QUEUE_OFFSET = 20;
-    private static final long PHYSICAL_OFFSET = 28;
-    private static final long SYS_FLAG = 36;
-    private static final long BORN_TIMESTAMP = 40;
-    private static final long BORN_HOST = 48;
+    static final int MAGIC = 4;
+    private static final int CRC = 8;
+    static final int QUEUE_ID = 12;
+    private static final int FLAG = 16;
+    static final int QUEUE_OFFSET = 20;
+    private static final int PHYSICAL_OFFSET = 28;
+    static final int SYS_FLAG = 36;
+    private static final int BORN_TIMESTAMP = 40;
+    static final int BORN_HOST = 48;
     /// Size without the two addresses, the topic with its length, the body and the properties.
     private static final int FIXED_BYTES = 82;
 
@@ -57,57 +58,39 @@ public final class MessageCodec {
 
     /// Writes the message at `at` and returns the position after it. The topic must be ASCII, as valid names are.
     public static long encode(MemorySegment target, long at, MessageDraft message, MessagePlacement placement) {
+        var buffer = target.asSlice(at, size(message, placement.storeHost())).asByteBuffer();
+        encode(buffer, message, placement);
+        return at + buffer.position();
+    }
+
+    /// The same at a buffer's position, which advances. Until the optimizing compiler has run, a buffer is several
+    /// times faster than a segment, and a batch is encoded without yielding.
+    public static void encode(ByteBuffer target, MessageDraft message, MessagePlacement placement) {
         assert message.properties().encodedBytes() <= MessageProperties.MAX_BYTES : "properties too long";
+        int at = target.position();
         int size = size(message, placement.storeHost());
-        boolean v2 = message.topic().length() > MAX_TOPIC_V1;
-        target.set(INT, at, size);
-        target.set(INT, at + MAGIC, v2 ? MAGIC_V2 : MAGIC_V1);
-        target.set(INT, at + CRC, crcOf(message.body()));
-        target.set(INT, at + QUEUE_ID, message.queueId());
-        target.set(INT, at + FLAG, message.flag());
-        target.set(LONG, at + QUEUE_OFFSET, placement.queueOffset());
-        target.set(LONG, at + PHYSICAL_OFFSET, placement.physicalOffset());
-        target.set(INT, at + SYS_FLAG, sysFlag(message, placement.storeHost()));
-        target.set(LONG, at + BORN_TIMESTAMP, message.bornTimestamp());
-        long next = writeHost(target, at + BORN_HOST, message.bornHost());
-        target.set(LONG, next, placement.storeTimestamp());
-        next = writeHost(target, next + 8, placement.storeHost());
-        target.set(INT, next, message.reconsumeTimes());
-        target.set(LONG, next + 4, message.preparedTransactionOffset());
-        long end = writeTail(target, next + 12, message, v2);
-        assert end == at + size : "wrote " + (end - at) + " bytes of " + size;
-        return end;
-    }
-
-    private static long writeTail(MemorySegment target, long at, MessageDraft message, boolean v2) {
-        long next = at;
-        target.set(INT, next, (int) message.body().byteSize());
-        MemorySegment.copy(message.body(), 0, target, next + 4, message.body().byteSize());
-        next += 4 + message.body().byteSize();
-        next = writeTopic(target, next, message.topic(), v2);
+        var body = message.body().asByteBuffer();
+        target.putInt(size).putInt(message.topic().length() > MAX_TOPIC_V1 ? MAGIC_V2 : MAGIC_V1);
+        target.putInt(crcOf(body)).putInt(message.queueId()).putInt(message.flag());
+        target.putLong(placement.queueOffset()).putLong(placement.physicalOffset());
+        target.putInt(sysFlag(message, placement.storeHost())).putLong(message.bornTimestamp());
+        message.bornHost().writeTo(target);
+        target.putLong(placement.storeTimestamp());
+        placement.storeHost().writeTo(target);
+        target.putInt(message.reconsumeTimes()).putLong(message.preparedTransactionOffset());
+        target.putInt(body.limit()).put(body.rewind());
+        writeTopic(target, message.topic());
         var properties = message.properties().encoded();
-        target.set(SHORT, next, (short) properties.length);
-        MemorySegment.copy(properties, 0, target, BYTE, next + 2, properties.length);
-        return next + 2 + properties.length;
+        target.putShort((short) properties.length).put(properties);
+        assert target.position() == at + size : "wrote " + (target.position() - at) + " bytes of " + size;
     }
 
-    private static long writeTopic(MemorySegment target, long at, String topic, boolean v2) {
-        long next = at;
-        if (v2) target.set(SHORT, next, (short) topic.length());
-        else target.set(BYTE, next, (byte) topic.length());
-        next += v2 ? 2 : 1;
-        for (int i = 0; i < topic.length(); i++) {
-            assert topic.charAt(i) < 0x80 : "topic is not ASCII: " + topic;
-            target.set(BYTE, next + i, (byte) topic.charAt(i));
-        }
-        return next + topic.length();
-    }
-
-    private static long writeHost(MemorySegment target, long at, WireHost host) {
-        int ipBytes = host.ipBytes();
-        for (int i = 0; i < ipBytes; i++) target.set(BYTE, at + i, host.ipByte(i));
-        target.set(INT, at + ipBytes, host.port());
-        return at + ipBytes + 4;
+    private static void writeTopic(ByteBuffer target, String topic) {
+        var bytes = topic.getBytes(StandardCharsets.UTF_8);
+        assert bytes.length == topic.length() : "topic is not ASCII: " + topic;
+        if (bytes.length > MAX_TOPIC_V1) target.putShort((short) bytes.length);
+        else target.put((byte) bytes.length);
+        target.put(bytes);
     }
 
     private static int sysFlag(MessageDraft message, WireHost storeHost) {
@@ -117,10 +100,10 @@ public final class MessageCodec {
         return flags;
     }
 
-    private static int crcOf(MemorySegment body) {
-        if (body.byteSize() == 0) return 0;
+    private static int crcOf(ByteBuffer body) {
+        if (!body.hasRemaining()) return 0;
         var crc = new CRC32();
-        crc.update(body.asByteBuffer());
+        crc.update(body);
         return (int) crc.getValue() & Integer.MAX_VALUE;
     }
 
@@ -287,11 +270,15 @@ public final class MessageCodec {
     // ---- offsets of the parts
 
     private static int bornIpBytes(MemorySegment bytes, long at) {
-        return (sysFlag(bytes, at) & MessageSysFlag.BORN_HOST_IPV6) != 0 ? WireHost.IPV6_BYTES : WireHost.IPV4_BYTES;
+        return ipBytes(sysFlag(bytes, at), MessageSysFlag.BORN_HOST_IPV6);
     }
 
     private static int storeIpBytes(MemorySegment bytes, long at) {
-        return (sysFlag(bytes, at) & MessageSysFlag.STORE_HOST_IPV6) != 0 ? WireHost.IPV6_BYTES : WireHost.IPV4_BYTES;
+        return ipBytes(sysFlag(bytes, at), MessageSysFlag.STORE_HOST_IPV6);
+    }
+
+    static int ipBytes(int sysFlag, int ipv6Flag) {
+        return (sysFlag & ipv6Flag) != 0 ? WireHost.IPV6_BYTES : WireHost.IPV4_BYTES;
     }
 
     private static long storeTimestampAt(MemorySegment bytes, long at) {

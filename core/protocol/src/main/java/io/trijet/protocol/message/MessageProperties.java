@@ -57,6 +57,10 @@ public final class MessageProperties {
         return editor.build();
     }
 
+    public static MessageProperties of(String name, String value) {
+        return ofEncoded(Editor.checked(name) + (char) AFTER_NAME + Editor.checked(value) + (char) AFTER_VALUE);
+    }
+
     /// Size of the encoded form.
     public int encodedBytes() {
         return encoded.length;
@@ -104,9 +108,11 @@ public final class MessageProperties {
     /// True if any of these names (ASCII) occurs, in one pass.
     public boolean containsAny(String... names) {
         for (int at = 0; at < encoded.length; ) {
-            int nameEnd = indexOf(AFTER_NAME, at);
-            for (var name : names) if (nameEnd - at == name.length() && isName(name, at)) return true;
-            at = indexOf(AFTER_VALUE, at) + 1;
+            int valueEnd = valueEnd(at);
+            int nameEnd = nameEnd(at, valueEnd);
+            for (var name : names)
+                if (nameEnd < valueEnd && nameEnd - at == name.length() && isName(name, at)) return true;
+            at = valueEnd + 1;
         }
         return false;
     }
@@ -144,7 +150,7 @@ public final class MessageProperties {
     private long find(String name) {
         long found = ABSENT;
         for (int at = 0; at < encoded.length; ) {
-            int valueEnd = indexOf(AFTER_VALUE, at);
+            int valueEnd = valueEnd(at);
             int nameEnd = at + name.length();
             if (isPair(at, nameEnd, valueEnd) && encoded[nameEnd] == AFTER_NAME && isName(name, at))
                 found = (long) (nameEnd + 1) << 32 | valueEnd;
@@ -169,23 +175,30 @@ public final class MessageProperties {
 
     private void forEachPair(PairVisitor visitor) {
         for (int at = 0; at < encoded.length; ) {
-            int nameEnd = indexOf(AFTER_NAME, at);
-            int valueEnd = indexOf(AFTER_VALUE, at);
+            int valueEnd = valueEnd(at);
+            int nameEnd = nameEnd(at, valueEnd);
             if (isPair(at, nameEnd, valueEnd)) visitor.visit(at, nameEnd, valueEnd);
             at = valueEnd + 1;
         }
     }
 
-    /// Index of the next `separator` at or after `at`, or the end. It compares eight bytes at a time, because each
+    /// Stays within the pair: searching on from each pair that lacks the separator would take quadratic time.
+    private int nameEnd(int at, int valueEnd) {
+        int i = at;
+        while (i < valueEnd && encoded[i] != AFTER_NAME) i++;
+        return i;
+    }
+
+    /// Index of the next \2 at or after `at`, or the end. It compares eight bytes at a time, because each
     /// replica looks up several properties of every message.
-    private int indexOf(byte wanted, int at) {
+    private int valueEnd(int at) {
         int i = at;
         for (; i <= encoded.length - Long.BYTES; i += Long.BYTES) {
-            long zeroWhereEqual = (long) WORDS.get(encoded, i) ^ (LOW_BITS * wanted);
+            long zeroWhereEqual = (long) WORDS.get(encoded, i) ^ (LOW_BITS * AFTER_VALUE);
             long found = (zeroWhereEqual - LOW_BITS) & ~zeroWhereEqual & HIGH_BITS;
             if (found != 0) return i + Long.numberOfTrailingZeros(found) / Byte.SIZE;
         }
-        while (i < encoded.length && encoded[i] != wanted) i++;
+        while (i < encoded.length && encoded[i] != AFTER_VALUE) i++;
         return i;
     }
 

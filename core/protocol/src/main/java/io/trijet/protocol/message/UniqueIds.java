@@ -15,6 +15,8 @@ public final class UniqueIds {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private final String prefix;
+    private Instant lastTime = Instant.MIN;
+    private String prefixWithTime = "";
     private int counter;
 
     public UniqueIds(WireHost host, RandomGenerator randomness) {
@@ -22,9 +24,16 @@ public final class UniqueIds {
     }
 
     public String next(Instant wallTime) {
+        if (!wallTime.equals(lastTime)) {
+            lastTime = wallTime;
+            prefixWithTime = prefix + HEX.toHexDigits((int) millisOfMonth(wallTime));
+        }
+        return prefixWithTime.concat(HEX.toHexDigits((short) counter++));
+    }
+
+    private static long millisOfMonth(Instant wallTime) {
         var firstOfMonth = wallTime.atOffset(ZoneOffset.UTC).toLocalDate().withDayOfMonth(1);
-        long millis = wallTime.toEpochMilli()
+        return wallTime.toEpochMilli()
                 - firstOfMonth.atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli();
-        return prefix + HEX.toHexDigits((int) millis) + HEX.toHexDigits((short) counter++);
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.protocol.message;
 
 import io.trijet.environment.Address;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,8 @@ public final class WireHost {
         return ip.length;
     }
 
-    byte ipByte(int index) {
-        return ip[index];
+    void writeTo(ByteBuffer target) {
+        target.put(ip).putInt(port);
     }
 
     public Address toAddress() {

@@ -26,7 +26,7 @@ public record IndexAdmission(
     /// delayed or transactional.
     public @Nullable Response rejection(QueueKey target, List<MessageDraft> drafts, long payloadBytes) {
         long max = indexes.maxKeysPerRecord(smallestHeapBytes.getAsLong());
-        if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.count(drafts) > max)
+        if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.exceed(drafts, max))
             return Response.reject(
                     ResponseCode.MESSAGE_ILLEGAL,
                     "the batch has more than " + max + " keys; send smaller batches, or raise TRIJET_NODE_HEAP");

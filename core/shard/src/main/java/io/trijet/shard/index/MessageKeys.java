@@ -43,18 +43,28 @@ public final class MessageKeys implements IndexFeeder {
         forEach(message.properties(), key -> add(key, message));
     }
 
-    /// The number of entries that these messages will have in the index.
-    static long count(List<MessageDraft> drafts) {
-        long[] count = {0};
-        for (var draft : drafts) forEach(draft.properties(), _ -> count[0]++);
-        return count[0];
+    /// True if these messages would have more than `max` entries in the index. Each has a unique key by now.
+    static boolean exceed(List<MessageDraft> drafts, long max) {
+        long[] count = {drafts.size()};
+        Consumer<String> counter = _ -> count[0]++;
+        for (int i = 0; i < drafts.size() && count[0] <= max; i++)
+            forEachWord(drafts.get(i).properties(), counter);
+        return count[0] > max;
     }
 
     private static void forEach(MessageProperties properties, Consumer<String> action) {
         properties.get(PropertyNames.UNIQUE_KEY).ifPresent(action);
-        var words = properties.get(PropertyNames.KEYS);
-        if (words.isEmpty()) return;
-        for (var word : words.get().split(" ", -1)) if (!word.isEmpty()) action.accept(word);
+        forEachWord(properties, action);
+    }
+
+    private static void forEachWord(MessageProperties properties, Consumer<String> action) {
+        var words = properties.get(PropertyNames.KEYS).orElse("");
+        for (int at = 0; at < words.length(); ) {
+            int space = words.indexOf(' ', at);
+            int end = space < 0 ? words.length() : space;
+            if (end > at) action.accept(words.substring(at, end));
+            at = end + 1;
+        }
     }
 
     private void add(String key, IndexedMessage message) {

@@ -2,7 +2,7 @@
 package io.trijet.shard.log;
 
 import io.trijet.environment.Lane;
-import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageCursor;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
@@ -239,26 +239,26 @@ public final class Indexer {
     }
 
     private void scanMessages(MemorySegment payload) {
-        for (long at = 0; at < payload.byteSize(); at += MessageCodec.storedBytes(payload, at)) {
-            fed.nextOffsets.saw(queueKeys.of(payload, at), MessageCodec.queueOffset(payload, at));
-            fed.appender.sawTimestamp(MessageCodec.storeTimestamp(payload, at));
+        for (var cursor = new MessageCursor(payload); cursor.next(); ) {
+            fed.nextOffsets.saw(queueKeys.of(cursor), cursor.queueOffset());
+            fed.appender.sawTimestamp(cursor.storeTimestamp());
         }
     }
 
     private void indexMessages(RecordReader record) throws IOException {
         var payload = record.payload();
         long base = record.payloadPosition();
-        for (long at = 0; at < payload.byteSize(); at += MessageCodec.storedBytes(payload, at)) {
+        for (var cursor = new MessageCursor(payload); cursor.next(); ) {
             var message = new IndexedMessage(
                     record.position(),
-                    base + at,
-                    MessageCodec.storedBytes(payload, at),
-                    queueKeys.of(payload, at),
-                    MessageCodec.queueOffset(payload, at),
-                    MessageCodec.storeTimestamp(payload, at),
-                    MessageCodec.sysFlag(payload, at),
-                    MessageCodec.preparedTransactionOffset(payload, at),
-                    MessageCodec.properties(payload, at));
+                    base + cursor.at(),
+                    cursor.storedBytes(),
+                    queueKeys.of(cursor),
+                    cursor.queueOffset(),
+                    cursor.storeTimestamp(),
+                    cursor.sysFlag(),
+                    cursor.preparedTransactionOffset(),
+                    cursor.properties());
             fed.appender.sawTimestamp(message.storeMillis());
             fed.indexes.add(message);
         }

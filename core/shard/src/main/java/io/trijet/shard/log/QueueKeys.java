@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
-import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageCursor;
 import io.trijet.storage.index.QueueKey;
-import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /// Cache that finds the key of a stored message's queue without creating strings, since consecutive messages
 /// mostly belong to the same few queues.
@@ -13,14 +14,16 @@ final class QueueKeys {
     private static final int SLOTS = 64;
 
     private final QueueKey[] remembered = new QueueKey[SLOTS];
+    private final byte[][] topics = new byte[SLOTS][];
 
-    QueueKey of(MemorySegment bytes, long at) {
-        int queueId = MessageCodec.queueId(bytes, at);
+    QueueKey of(MessageCursor message) {
+        int queueId = message.queueId();
+        var topic = message.encodedTopic();
         int slot = queueId & (SLOTS - 1);
         var known = remembered[slot];
-        boolean same = known != null && known.queueId() == queueId && MessageCodec.hasTopic(bytes, at, known.topic());
-        if (same) return known;
-        var key = new QueueKey(MessageCodec.topic(bytes, at), queueId);
+        if (known != null && known.queueId() == queueId && Arrays.equals(topic, topics[slot])) return known;
+        var key = new QueueKey(new String(topic, StandardCharsets.UTF_8), queueId);
+        topics[slot] = topic;
         remembered[slot] = key;
         return key;
     }

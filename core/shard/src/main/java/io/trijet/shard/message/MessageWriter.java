@@ -72,12 +72,12 @@ public final class MessageWriter {
 
         @Override
         public void writeTo(MemorySegment target, long position) {
-            long at = 0;
+            var buffer = target.asByteBuffer();
             for (int i = 0; i < physicalOffsets.length; i++) {
-                physicalOffsets[i] = shardBase + position + at;
+                physicalOffsets[i] = shardBase + position + buffer.position();
                 var placement =
                         new MessagePlacement(firstQueueOffset + i, physicalOffsets[i], storeTimestamp, storeHost);
-                at = MessageCodec.encode(target, at, drafts.get(i), placement);
+                MessageCodec.encode(buffer, drafts.get(i), placement);
             }
             drafts = List.of();
         }
