@@ -53,19 +53,27 @@ public final class RequestParser {
         }
     }
 
-    /// Recurses only as deep as the contract nests its types, none of which contains itself.
+    /// Stops beyond `MAX_FIELDS`. Recurses only as deep as the contract nests its types, none of which contains itself.
+    /// The contract has no protobuf groups, so the fields in one are unknown.
     private static int countFields(CodedInputStream input, Descriptor type) throws IOException {
         int count = 0;
-        for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
+        int groupDepth = 0;
+        while (count <= MAX_FIELDS && !input.isAtEnd()) {
             count++;
-            var field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            int tag = input.readTag();
+            int wireType = WireFormat.getTagWireType(tag);
+            var field = groupDepth > 0 ? null : type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
             boolean isNested = field != null
                     && field.getType() == FieldDescriptor.Type.MESSAGE
-                    && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+                    && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;
             if (isNested) {
                 int outer = input.pushLimit(input.readRawVarint32());
                 count += countFields(input, field.getMessageType());
                 input.popLimit(outer);
+            } else if (wireType == WireFormat.WIRETYPE_START_GROUP) {
+                groupDepth++;
+            } else if (wireType == WireFormat.WIRETYPE_END_GROUP && groupDepth > 0) {
+                groupDepth--;
             } else if (!input.skipField(tag)) {
                 throw new InvalidProtocolBufferException("end-group tag without a matching start");
             }

@@ -48,4 +48,18 @@ final class RequestParserTest {
         var later = known.toBuilder().setUnknownFields(unknown.build()).build();
         assertThat(parse(later.toByteArray())).contains(known);
     }
+
+    @Test
+    void fields_inside_an_unknown_group_count() {
+        var values = UnknownFieldSet.Field.newBuilder();
+        for (int i = 0; i < RequestParser.MAX_FIELDS / 2; i++) values.addVarint(1 << 20);
+        var half = UnknownFieldSet.newBuilder().addField(1, values.build()).build();
+        var group = UnknownFieldSet.newBuilder()
+                .addField(99, UnknownFieldSet.Field.newBuilder().addGroup(half).build())
+                .build()
+                .toByteString();
+
+        assertThat(parse(group.toByteArray())).isPresent();
+        assertThat(parse(group.concat(group).toByteArray())).isEmpty();
+    }
 }
