@@ -101,4 +101,25 @@ final class IndexAdmissionTest {
 
         assertThat(memory.usedBytes(MemoryShare.INDEXES)).isEqualTo(before);
     }
+
+    @Test
+    void a_former_leader_frees_the_memory_of_queues_that_got_no_message() {
+        done(send(to("T", 0)));
+        var undecided = "TRAN_MSG\u0001true\u0002PGROUP\u0001pg\u0002";
+        for (int queue = 1; queue < 4; queue++) done(send(to("T", queue).add("i", undecided)));
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(indexBytes(0)).isGreaterThan(indexBytes(1));
+
+        cluster.node(0)
+                .broker()
+                .transfer(TestCluster.SHARD, cluster.node(1).machine.id(), _ -> {});
+        cluster.until(() -> cluster.node(1).leads(0));
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(indexBytes(0)).isEqualTo(indexBytes(1));
+    }
+
+    private long indexBytes(int node) {
+        return cluster.node(node).machine.environment().memory().usedBytes(MemoryShare.INDEXES);
+    }
 }

@@ -21,6 +21,7 @@ import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.request.RequestRoom;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.ClientAddresses;
 import io.trijet.shard.route.ClientMoves;
@@ -89,8 +90,10 @@ public record NodeParts(
                         quotas,
                         moves,
                         new Forwarder(config, environment),
-                        new PendingRequestLimit(
-                                "parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES))),
+                        new RequestRoom(
+                                new PendingRequestLimit(
+                                        "parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES)),
+                                environment.memory())),
                 new NodeRoutes(
                         leads, leaders, addresses, new GrpcAddresses(config), new ForeignBrokers(config, environment)),
                 new NodeClients(new SharedMemberships(), new ProducerCheckRelay(first)),

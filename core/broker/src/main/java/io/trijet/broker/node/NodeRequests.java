@@ -4,11 +4,16 @@ package io.trijet.broker.node;
 import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.PendingRequestLimit;
+import io.trijet.shard.request.RequestRoom;
 import io.trijet.shard.route.ClientMoves;
 import io.trijet.shard.route.RequestRouter;
 
 /// The components that take a request from this node to its handler: `router` selects the shard, `quotas` throttle
 /// clients that exceed their quota, `moves` sends clients to other nodes, and `forwarder` reaches the shard's leader.
-/// `parked` is the capacity for requests that wait for a leader or for a topic.
+/// `parkingRoom` is the capacity for requests that wait for a leader or for a topic.
 public record NodeRequests(
-        RequestRouter router, Quotas quotas, ClientMoves moves, Forwarder forwarder, PendingRequestLimit parked) {}
+        RequestRouter router, Quotas quotas, ClientMoves moves, Forwarder forwarder, RequestRoom parkingRoom) {
+    public PendingRequestLimit parked() {
+        return parkingRoom.limit();
+    }
+}

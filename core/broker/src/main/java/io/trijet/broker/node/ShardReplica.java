@@ -74,7 +74,7 @@ final class ShardReplica implements Replication.Listener {
                 new RequestProcessor.Elsewhere(
                         services.node().requests().forwarder(),
                         services.node().detector(),
-                        services.node().requests().parked()),
+                        services.node().requests().parkingRoom()),
                 parts.handlers(),
                 guard,
                 this::isServing,
@@ -302,6 +302,7 @@ final class ShardReplica implements Replication.Listener {
     private void stopLeading() {
         if (clockLook != null) clockLook.cancel();
         parts.indexer().forgetTail();
+        services.storage().queues().forgetAdmitted();
         if (appender.isLeading()) appender.close();
     }
 

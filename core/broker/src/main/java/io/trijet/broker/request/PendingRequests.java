@@ -5,8 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.shard.request.ArrivedRequest;
-import io.trijet.shard.request.PendingRequestLimit;
-import io.trijet.shard.request.RequestMemory;
+import io.trijet.shard.request.RequestRoom;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,17 +33,15 @@ public final class PendingRequests {
         }
     }
 
-    private final PendingRequestLimit room;
-    private final RequestMemory memory;
+    private final RequestRoom room;
     private final Lane lane;
     private final Clock clock;
     private final Set<Parked> parked = new LinkedHashSet<>();
     /// Has each open connection that has parked a request.
     private final Map<Connection, Set<Parked>> byConnection = new HashMap<>();
 
-    public PendingRequests(PendingRequestLimit room, RequestMemory memory, Lane lane, Clock clock) {
+    public PendingRequests(RequestRoom room, Lane lane, Clock clock) {
         this.room = room;
-        this.memory = memory;
         this.lane = lane;
         this.clock = clock;
     }
@@ -61,9 +58,8 @@ public final class PendingRequests {
             return Optional.empty();
         }
         var one = new Parked(own);
-        if (!memory.admits(own)) return Optional.of(memory.reject());
-        if (!room.take(one.bytes())) return Optional.of(room.rejection());
-        memory.hold(own);
+        var rejection = room.take(own, one.bytes());
+        if (rejection.isPresent()) return rejection;
         parked.add(one);
         one.timer = lane.at(deadlineNanos, () -> {
             if (remove(one)) whenOver.accept(own);
@@ -79,9 +75,14 @@ public final class PendingRequests {
 
     /// Removes all requests in arrival order, to be served or forwarded.
     public List<ArrivedRequest> takeAll() {
-        var all = List.copyOf(parked);
-        for (var one : all) remove(one);
-        return all.stream().map(one -> one.request).toList();
+        return takeFirst(count());
+    }
+
+    /// The same for at most `max` of them.
+    List<ArrivedRequest> takeFirst(int max) {
+        var first = parked.stream().limit(max).toList();
+        for (var one : first) remove(one);
+        return first.stream().map(one -> one.request).toList();
     }
 
     public int count() {
@@ -91,8 +92,7 @@ public final class PendingRequests {
     private boolean remove(Parked one) {
         if (!parked.remove(one)) return false;
         one.timer.cancel();
-        room.give(one.bytes());
-        memory.release(one.request);
+        room.give(one.request, one.bytes());
         var ofConnection = byConnection.get(one.request.connection());
         if (ofConnection != null) ofConnection.remove(one);
         return true;

@@ -27,6 +27,7 @@ import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.request.RequestMemory;
+import io.trijet.shard.request.RequestRoom;
 import io.trijet.shard.request.ResponseWriter;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -45,9 +46,11 @@ public final class RequestProcessor {
     /// Smaller requests are limited only by their number, so that large sends do not crowd out commits.
     private static final int SMALL_REQUEST_BYTES = 1 << 10;
 
+    private static final int POLLS_PER_STEP = 100;
+
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
-    public record Elsewhere(Forwarder forwarder, FailureDetector detector, PendingRequestLimit parked) {}
+    public record Elsewhere(Forwarder forwarder, FailureDetector detector, RequestRoom parked) {}
 
     private final ShardContext context;
     private final ShardLeadership leadership;
@@ -57,6 +60,7 @@ public final class RequestProcessor {
     private final ResponseWriter answers = new ResponseWriter();
     private final Consumer<ArrivedRequest> again = this::serve;
     private final PendingRequests pendingRequests;
+    private final PendingRequests pendingPolls;
     private final PendingRequestLimit handedOver =
             new PendingRequestLimit("handed-over", Integer.MAX_VALUE, MAX_HANDED_OVER_BYTES);
     private final RequestMemory memory;
@@ -65,6 +69,10 @@ public final class RequestProcessor {
     private final Clock clock;
     private final Meter meter;
     private boolean isLeaving;
+    /// The parked polls that are yet to be resumed. One that is parked again is not among them.
+    private int duePollCount;
+
+    private boolean isResumingPolls;
 
     public RequestProcessor(
             ShardContext context,
@@ -84,13 +92,15 @@ public final class RequestProcessor {
         clock = context.clock();
         meter = context.meter();
         memory = new RequestMemory(context.memory());
-        pendingRequests = new PendingRequests(elsewhere.parked, memory, context.lane(), clock);
+        pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
+        pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);
     }
 
     /// Sends clients to other nodes from now on, including those that wait for a leader. One-way requests are still
     /// passed on to the leader, because their senders would not notice a rejection.
     public void leave() {
         isLeaving = true;
+        pendingPolls.takeAll().forEach(this::turnAway);
         for (var request : pendingRequests.takeAll()) {
             if (OneWayRequests.isAdopted(request)) serveElsewhere(request);
             else turnAway(request);
@@ -308,7 +318,8 @@ public final class RequestProcessor {
 
     private void park(ArrivedRequest request) {
         var wait = request.content() instanceof Request.Send ? Limit.SEND_PARKING : Limit.REQUEST_BUDGET;
-        hasParked(pendingRequests.park(request.delayed().own(), deadline(request, wait)), request);
+        var pending = request.isPoll() ? pendingPolls : pendingRequests;
+        hasParked(pending.park(request.delayed().own(), deadline(request, wait)), request);
     }
 
     /// Where an operator promotes, the first record may wait for a replica that does not come: then the handler
@@ -338,14 +349,28 @@ public final class RequestProcessor {
     /// The safe end has advanced: resumes the requests that waited for the start of the term.
     public void progressed() {
         leadership.completeChecks();
-        if (pendingRequests.count() > 0 && leadsAndServes() && leadership.isTermSafe()) serveParked();
+        boolean isAnyParked = pendingRequests.count() + pendingPolls.count() > 0;
+        if (isAnyParked && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 
-    /// A leader is known and can be reached, or is this node: those who waited for it go on.
+    /// A leader is known and can be reached, or is this node: those who waited for it go on. Only polls do
+    /// so in steps, because later sends must not overtake parked ones.
     public void serveParked() {
-        for (var request : pendingRequests.takeAll()) {
-            if (leadsAndServes()) serveHere(request);
-            else serveElsewhere(request);
-        }
+        pendingRequests.takeAll().forEach(this::resume);
+        duePollCount = pendingPolls.count();
+        if (!isResumingPolls) resumePolls();
+    }
+
+    private void resumePolls() {
+        int count = Math.min(duePollCount, POLLS_PER_STEP);
+        duePollCount -= count;
+        isResumingPolls = duePollCount > 0;
+        if (isResumingPolls) context.lane().yieldThen(this::resumePolls);
+        pendingPolls.takeFirst(count).forEach(this::resume);
+    }
+
+    private void resume(ArrivedRequest request) {
+        if (leadsAndServes()) serveHere(request);
+        else serveElsewhere(request);
     }
 }

@@ -235,7 +235,7 @@ public final class SendHandler implements Feature {
             }
             meter.add(BrokerMetric.TOPICS_CREATED_BY_SENDS, 1);
         }
-        // Comes last, because it sets memory aside that only deleting the topic frees.
+        // Comes last, because it sets memory aside that a rejection would not free.
         if (full == null && !Names.isRetryTopic(arrival.send.topic()))
             full = parts.indexes.rejection(new QueueKey(accept.topic().name(), queueId), drafts, bytes);
         if (full != null) {

@@ -15,7 +15,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestFrames;
-import io.trijet.shard.request.RequestMemory;
+import io.trijet.shard.request.RequestRoom;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,11 +57,7 @@ public final class Forwarder {
     private final Clock clock;
     private final Meter meter;
     private final Lane lane;
-    private final PendingRequestLimit room;
-    /// Polls wait for long, and would leave no room for sends.
-    private final PendingRequestLimit pollRoom;
-
-    private final RequestMemory memory;
+    private final RequestRoom room;
     private final long budgetNanos;
     private final long boot;
     private final Limits frameLimits;
@@ -82,11 +78,9 @@ public final class Forwarder {
         lane = environment.lanes().apply(CHANNEL);
         served = new ServedRequests(config, environment, lane);
         var limits = config.limits();
-        room = new PendingRequestLimit(
+        var limit = new PendingRequestLimit(
                 "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
-        pollRoom = new PendingRequestLimit(
-                "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
-        memory = new RequestMemory(environment.memory());
+        room = new RequestRoom(limit, environment.memory());
         oneWay = new OneWayRequests(limits, meter);
         frameLimits = config.settings().protocol();
         electsLeaders = config.electsLeaders();
@@ -125,14 +119,12 @@ public final class Forwarder {
 
         var own =
                 request.withBody(bytes.asSlice(bytes.byteSize() - request.body().byteSize()));
-        boolean fits = memory.admits(own);
-        if (!fits || !roomOf(own).take(bytes.byteSize())) {
-            var why = fits ? room.rejection() : memory.reject();
+        var rejection = room.take(own, bytes.byteSize());
+        if (rejection.isPresent()) {
             meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
-            if (!request.isOneWay()) request.connection().close(why);
+            if (!request.isOneWay()) request.connection().close(rejection.get());
             return;
         }
-        memory.hold(own);
         var handed = new Handed(own, shard, leader, isForLeader, bytes.byteSize());
         lane.post(() -> {
             if (connected.contains(leader)) {
@@ -161,13 +153,8 @@ public final class Forwarder {
         meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
     }
 
-    private PendingRequestLimit roomOf(ArrivedRequest request) {
-        return request.isPoll() ? pollRoom : room;
-    }
-
     private void release(Handed handed) {
-        roomOf(handed.request).give(handed.bytes);
-        memory.release(handed.request);
+        room.give(handed.request, handed.bytes);
     }
 
     private void await(long id, Handed handed, long deadlineNanos) {

@@ -19,6 +19,11 @@ public final class PendingRequestLimit {
         this.maxBytes = maxBytes;
     }
 
+    /// A separate limit with the same name and bounds.
+    PendingRequestLimit emptyCopy() {
+        return new PendingRequestLimit(what, maxCount, maxBytes);
+    }
+
     /// False if one more of this size would pass a bound: nothing is taken then. One alone always fits.
     public boolean take(long size) {
         int others = count.getAndIncrement();

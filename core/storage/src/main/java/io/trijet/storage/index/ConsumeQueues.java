@@ -95,6 +95,11 @@ public final class ConsumeQueues extends RunIndex {
         return true;
     }
 
+    /// Leadership has ended: frees what `admit` set aside for queues that still have no message, and may never get one.
+    public void forgetAdmitted() {
+        queues.forgetExpected();
+    }
+
     /// Sets where the messages are that are kept although the log no longer has them.
     public void continueInto(OlderMessages messages) {
         older.from(messages);

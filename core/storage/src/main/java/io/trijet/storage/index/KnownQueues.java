@@ -87,7 +87,14 @@ final class KnownQueues {
 
     /// The topic's expected queues will get no message.
     void topicDeleted(String topic) {
-        var gone = QueueKey.ofTopic(expected, topic);
+        forget(QueueKey.ofTopic(expected, topic));
+    }
+
+    void forgetExpected() {
+        forget(expected);
+    }
+
+    private void forget(Map<QueueKey, Boolean> gone) {
         for (var key : gone.keySet()) heapBytes -= heapBytes(key);
         gone.clear();
     }
