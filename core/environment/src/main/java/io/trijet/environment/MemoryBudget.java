@@ -8,10 +8,14 @@ import java.util.concurrent.atomic.AtomicLongArray;
 ///
 /// The shares on the heap and their common pool add up to 70 % of it; the rest is for the node itself and for garbage.
 /// Thread-safe. Checking and reserving are two steps, so each thread can exceed a limit by one reservation.
+///
+/// Half of what `STATE` leaves unused is lent to connections, and then to polls. Only these can return memory when the
+/// state grows: a poll ends within seconds, and a connection can be closed.
 public final class MemoryBudget {
     /// The heap of the smallest node that the launcher and the Helm chart start.
     public static final long DEFAULT_HEAP_BYTES = 256L << 20;
 
+    private static final int HEAP_PERCENT = 70;
     private static final int POOL_PERCENT = 16;
     private static final MemoryShare[] POOLED = Arrays.stream(MemoryShare.values())
             .filter(share -> share.kind == MemoryShare.Kind.POOLED)
@@ -20,6 +24,7 @@ public final class MemoryBudget {
     private final long heapBytes;
     private final AtomicLongArray used = new AtomicLongArray(MemoryShare.values().length);
     private final AtomicLongArray rejections = new AtomicLongArray(MemoryShare.values().length);
+    private final MemoryAccount connections = open(MemoryShare.CLIENTS);
 
     public MemoryBudget(long heapBytes) {
         this.heapBytes = heapBytes;
@@ -39,18 +44,43 @@ public final class MemoryBudget {
         return new MemoryAccount(this, share);
     }
 
+    /// The account in `CLIENTS` for the objects of all connections. Its owner must free the `overdueBytes`.
+    public MemoryAccount connections() {
+        return connections;
+    }
+
     public long usedBytes(MemoryShare share) {
         return used.get(slot(share));
     }
 
     /// What the share may hold now: its own part and, if it is pooled, what the others leave of the pool.
     public long limitBytes(MemoryShare share) {
+        if (share.kind != MemoryShare.Kind.POOLED) return share.reservedBytes(heapBytes);
+        long pool = poolBytes();
+        for (var other : POOLED) if (other != share) pool -= Math.max(0, usedBytes(other) - ownBytes(other));
+        return ownBytes(share) + Math.max(0, pool);
+    }
+
+    private long poolBytes() {
+        return heapBytes / 100 * POOL_PERCENT;
+    }
+
+    /// What a pooled share may hold outside the pool, with its loan.
+    private long ownBytes(MemoryShare share) {
         long reserved = share.reservedBytes(heapBytes);
-        if (share.kind != MemoryShare.Kind.POOLED) return reserved;
-        long pool = heapBytes / 100 * POOL_PERCENT;
-        for (var other : POOLED)
-            if (other != share) pool -= Math.max(0, usedBytes(other) - other.reservedBytes(heapBytes));
-        return reserved + Math.max(0, pool);
+        if (share == MemoryShare.REQUESTS) return reserved;
+        long loan = Math.max(0, MemoryShare.STATE.reservedBytes(heapBytes) - usedBytes(MemoryShare.STATE)) / 2;
+        long ofConnections = Math.min(loan, connections.heldBytes());
+        return reserved + (share == MemoryShare.CLIENTS ? ofConnections : loan - ofConnections);
+    }
+
+    /// What connections must free because their loan has shrunk. They keep it for as long as the heap has room.
+    public long overdueBytes() {
+        long heapExcess = -(heapBytes / 100 * HEAP_PERCENT);
+        for (var share : MemoryShare.values())
+            if (share.kind != MemoryShare.Kind.OFF_HEAP) heapExcess += usedBytes(share);
+        long shareExcess = usedBytes(MemoryShare.CLIENTS) - ownBytes(MemoryShare.CLIENTS) - poolBytes();
+        return Math.max(0, Math.min(heapExcess, shareExcess));
     }
 
     public boolean hasRoom(MemoryShare share, long bytes) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MemoryBudgetTest {
@@ -19,11 +20,39 @@ final class MemoryBudgetTest {
             Collections.rotate(shares, 1);
             var accounts = shares.stream().map(budget::open).toList();
             for (var account : accounts) while (account.hasRoom(10)) account.reserve(10);
+            // Polls end, and so return their loan.
+            accounts.get(shares.indexOf(MemoryShare.POLLS)).set(budget.limitBytes(MemoryShare.POLLS));
 
             assertThat(shares.stream().mapToLong(budget::usedBytes).sum()).isEqualTo(7_000);
             assertThat(shares).allMatch(share -> budget.usedBytes(share) >= share.reservedBytes(10_000));
             accounts.forEach(account -> account.set(0));
         }
+    }
+
+    @Test
+    void half_of_the_unused_state_is_lent_to_connections_and_then_to_polls() {
+        budget.open(MemoryShare.STATE).set(1_200);
+        assertThat(pooledLimits()).containsExactly(1_800L, 2_800L, 2_000L);
+
+        budget.connections().set(600);
+
+        assertThat(pooledLimits()).containsExactly(2_400L, 2_200L, 2_000L);
+    }
+
+    private List<Long> pooledLimits() {
+        return Stream.of(MemoryShare.CLIENTS, MemoryShare.POLLS, MemoryShare.REQUESTS)
+                .map(budget::limitBytes)
+                .toList();
+    }
+
+    @Test
+    void connections_owe_no_more_than_their_loan_however_full_the_heap_is() {
+        budget.connections().set(1_900);
+        assertThat(budget.overdueBytes()).isZero();
+
+        budget.open(MemoryShare.STATE).set(7_000);
+
+        assertThat(budget.overdueBytes()).isEqualTo(100);
     }
 
     @Test

@@ -2,6 +2,7 @@
 package io.trijet.runtime.buffer;
 
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -10,6 +11,8 @@ import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The memory of a node's client connections, over both protocols and all event loops. Thread-safe.
@@ -20,7 +23,10 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ClientPortMemory {
     /// A connection that holds no more is only closed as one of the heaviest.
     private static final int LIGHT_BYTES = 8 << 10;
+    /// The objects of the connections that are closed in one second, which takes time on their loops.
+    private static final int REPAID_BYTES = 4 << 20;
 
+    private final MemoryBudget budget;
     private final MemoryAccount objects;
     private final MemoryAccount buffers;
     private final long guaranteedObjectBytes;
@@ -33,8 +39,11 @@ public final class ClientPortMemory {
     /// The buffers of the connections that are not being closed.
     private final AtomicLong stayingBytes = new AtomicLong();
 
+    private final AtomicBoolean isLoanWatched = new AtomicBoolean();
+
     public ClientPortMemory(MemoryBudget budget, Meter meter, RejectionLog rejections) {
-        objects = budget.open(MemoryShare.CLIENTS);
+        this.budget = budget;
+        objects = budget.connections();
         buffers = budget.open(MemoryShare.NETWORK);
         guaranteedObjectBytes = MemoryShare.CLIENTS.reservedBytes(budget.heapBytes());
         limitBytes = budget.limitBytes(MemoryShare.NETWORK);
@@ -69,6 +78,21 @@ public final class ClientPortMemory {
         meter.add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
         rejections.rejected("client connection rejected", channel.remoteAddress(), objects.reject());
         return false;
+    }
+
+    /// Any loop will do: they all end with the node.
+    void watchLoan(EventLoop loop) {
+        if (objects.heldBytes() <= guaranteedObjectBytes || isLoanWatched.getAndSet(true)) return;
+        var _ = loop.scheduleWithFixedDelay(this::repayLoan, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void repayLoan() {
+        long heldBytes = objects.heldBytes();
+        long keptBytes = Math.max(guaranteedObjectBytes, heldBytes - Math.min(budget.overdueBytes(), REPAID_BYTES));
+        for (var connection : Heaviest.of(open, ConnectionMemory::objectBytes, heldBytes, keptBytes))
+            if (connection.evict())
+                rejections.rejected(
+                        "client connection closed", connection.channel().remoteAddress(), objects.reject());
     }
 
     void addObjects(long bytes) {

@@ -4,6 +4,7 @@ package io.trijet.runtime.buffer;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// What one client connection holds of the `ClientPortMemory`.
 ///
@@ -14,7 +15,7 @@ public final class ConnectionMemory {
 
     private final ClientPortMemory all;
     private final Channel channel;
-    private long objectBytes;
+    private final AtomicLong objectBytes = new AtomicLong();
 
     // Written under this object's lock.
     private long bufferBytes;
@@ -40,14 +41,19 @@ public final class ConnectionMemory {
             evict();
             return false;
         }
-        objectBytes += bytes;
+        objectBytes.addAndGet(bytes);
         all.addObjects(bytes);
+        all.watchLoan(channel.eventLoop());
         return true;
     }
 
+    long objectBytes() {
+        return objectBytes.get();
+    }
+
     void releaseObjects(long bytes) {
-        long released = Math.min(bytes, objectBytes);
-        objectBytes -= released;
+        long released = Math.min(bytes, objectBytes());
+        objectBytes.addAndGet(-released);
         all.addObjects(-released);
     }
 
@@ -102,6 +108,6 @@ public final class ConnectionMemory {
 
     void closed() {
         beginClosing();
-        releaseObjects(objectBytes);
+        releaseObjects(objectBytes());
     }
 }

@@ -11,6 +11,8 @@ import io.trijet.runtime.metrics.CountingMeter;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RejectionLog;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -97,5 +99,29 @@ final class ClientPortMemoryTest {
         assertThat(meter.count(ServerMetric.CLIENT_CONNECTIONS_REFUSED)).isOne();
         first.channel().close().syncUninterruptibly();
         assertThat(holding(0).admitObjects(1)).isTrue();
+    }
+
+    @Test
+    void connections_borrow_from_the_state_and_are_closed_only_when_the_heap_has_no_room() {
+        var all = Stream.generate(() -> holding(0))
+                .takeWhile(each -> each.admitObjects(10_000))
+                .toList();
+        assertThat(all).hasSize(34);
+        budget.open(MemoryShare.STATE).set(budget.limitBytes(MemoryShare.STATE));
+        assertThat(openAfterOneSecond(all)).isEqualTo(34);
+
+        budget.open(MemoryShare.INDEXES).set(budget.limitBytes(MemoryShare.INDEXES));
+
+        assertThat(openAfterOneSecond(all)).isEqualTo(29);
+        assertThat(openAfterOneSecond(all)).isEqualTo(29);
+    }
+
+    private static long openAfterOneSecond(List<ConnectionMemory> all) {
+        for (var each : all) {
+            var channel = (EmbeddedChannel) each.channel();
+            channel.advanceTimeBy(1, TimeUnit.SECONDS);
+            channel.runPendingTasks();
+        }
+        return all.stream().filter(ClientPortMemoryTest::staysOpen).count();
     }
 }

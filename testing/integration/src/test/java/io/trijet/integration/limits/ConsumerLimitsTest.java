@@ -184,19 +184,21 @@ final class ConsumerLimitsTest {
             var pull = poll(RequestCode.PULL_MESSAGE, "sysFlag", "6", "subscription", tags, "bname", name);
             client.startWriting(400, _ -> pull).get();
         }
-        for (int i = 0; i < 1000; i++) assertFull(client.read(), "memory budget for polls");
-        assertThat(cluster.usedBytes(leader, "polls")).isBetween(40L << 20, 47L << 20);
+        for (int i = 0; i < 900; i++) assertFull(client.read(), "memory budget for polls");
+        assertThat(cluster.usedBytes(leader, "polls")).isBetween(78L << 20, 87L << 20);
     }
 
     @Test
     void pops_wait_within_the_budget() throws Exception {
         connect().call(poll(RequestCode.POP_MESSAGE, "pollTime", "0"));
         var pop = poll(RequestCode.POP_MESSAGE, "attemptId", "a".repeat(128));
-        for (var why : List.of("per-connection", "memory budget for polls")) {
+        Frame rejected;
+        do {
             var client = connect();
             var _ = client.startWriting(PER_CONNECTION + 1, _ -> pop);
-            assertFull(client.read(), why);
-        }
+            rejected = client.read();
+        } while (String.valueOf(rejected.remark()).contains("per-connection"));
+        assertFull(rejected, "memory budget for polls");
     }
 
     @Test

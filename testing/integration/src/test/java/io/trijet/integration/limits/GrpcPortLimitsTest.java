@@ -185,7 +185,7 @@ final class GrpcPortLimitsTest {
                 })
                 .isInstanceOfAny(IOException.class, ExecutionException.class);
 
-        assertThat(node.connectionCount()).isBetween(4_000L, 9_000L);
+        assertThat(node.connectionCount()).isBetween(7_500L, 9_000L);
         assertThat(first.call(GrpcRequest.EMPTY).get().getCode()).isNotEqualTo(Code.TOO_MANY_REQUESTS);
     }
 }
