@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.BatchAck;
 import io.trijet.shard.BrokerMetric;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -129,6 +133,26 @@ final class RequestLimitsTest {
                         .code())
                 .isZero();
         assertThat(consumer.isAnswered(1)).isFalse();
+    }
+
+    @Test
+    void batches_of_acknowledgements_are_forwarded_at_the_budget() {
+        var cluster = FloodingClient.cluster(DEFAULT_HEAP_BYTES);
+        var consumer = new TestClient(cluster, cluster.node(1));
+        cluster.node(1)
+                .machine
+                .environment()
+                .memory()
+                .open(MemoryShare.REQUESTS)
+                .set(DEFAULT_HEAP_BYTES);
+        var entry = new BatchAck.Entry("workers", FloodingClient.TOPIC, 0, 0, 1, BitSet.valueOf(new long[] {1}));
+        var batch = new BatchAck(TestCluster.SHARD, Collections.nCopies(1024, entry)).encode();
+
+        var sent = Stream.generate(() -> consumer.send(RequestCode.BATCH_ACK_MESSAGE, Fields.NONE, batch, 0))
+                .limit(20)
+                .toList();
+
+        assertThat(sent).allMatch(number -> consumer.await(number).code() == 0);
     }
 
     /// Also asserts that exactly the acknowledged sends are stored, and that the cluster recovers.

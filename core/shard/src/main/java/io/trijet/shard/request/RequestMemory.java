@@ -17,7 +17,8 @@ public final class RequestMemory {
     /// Requests up to this size, other than sends, are admitted at the budget: most of them free memory.
     private static final int SMALL_BYTES = 4 << 10;
 
-    /// The same for heartbeats and lock renewals, without which a consumer loses its queues.
+    /// The same for heartbeats and lock renewals, without which a consumer loses its queues, and for batches of
+    /// acknowledgements.
     private static final int RENEWAL_BYTES = 128 << 10;
 
     /// A component that holds less admits anything, so that other users of the share cannot stop it.
@@ -39,7 +40,8 @@ public final class RequestMemory {
     private static int exemptBytes(Request request) {
         return switch (request) {
             case Request.Send _ -> 0;
-            case ConsumerRequest.SendHeartbeat _, ConsumerRequest.LockQueues _ -> RENEWAL_BYTES;
+            case ConsumerRequest.SendHeartbeat _, ConsumerRequest.LockQueues _, Request.AcknowledgeBatch _ ->
+                RENEWAL_BYTES;
             default -> SMALL_BYTES;
         };
     }
