@@ -202,6 +202,22 @@ final class ConsumerLimitsTest {
     }
 
     @Test
+    void thirty_thousand_push_receives_wait_on_a_node_with_little_state() throws Exception {
+        connect().call(poll(RequestCode.POP_MESSAGE, "pollTime", "0"));
+        var receive =
+                GrpcRequest.pushReceive(GROUP, topic, cluster.nodes().plan().firstBrokerName());
+        var calls = new ArrayList<CompletableFuture<Status>>();
+        while (calls.size() < 30_000) {
+            var client = connectGrpc();
+            for (int i = 0; i < 500; i++) calls.add(client.call(receive));
+            client.call(GrpcRequest.EMPTY).get();
+        }
+
+        assertThat(calls.stream().map(call -> call.join().getCode()).distinct())
+                .containsExactly(Code.MESSAGE_NOT_FOUND);
+    }
+
+    @Test
     void a_thousand_receives_of_a_compressed_backlog_are_served_or_busy() throws Exception {
         var zipped = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(zipped)) {

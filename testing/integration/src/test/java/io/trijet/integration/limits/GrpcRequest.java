@@ -35,6 +35,15 @@ record GrpcRequest(String method, ByteBuffer bytes) {
 
     /// A simple consumer's receive of one message, which waits for up to 20 s.
     static GrpcRequest receive(String group, String topic, String brokerName) {
+        return of("ReceiveMessage", receiving(group, topic, brokerName));
+    }
+
+    /// The same of a push consumer.
+    static GrpcRequest pushReceive(String group, String topic, String brokerName) {
+        return of("ReceiveMessage", receiving(group, topic, brokerName).setAutoRenew(true));
+    }
+
+    private static ReceiveMessageRequest.Builder receiving(String group, String topic, String brokerName) {
         var request = ReceiveMessageRequest.newBuilder().setBatchSize(1);
         request.getGroupBuilder().setName(group);
         request.getMessageQueueBuilder().getTopicBuilder().setName(topic);
@@ -42,6 +51,6 @@ record GrpcRequest(String method, ByteBuffer bytes) {
         request.getFilterExpressionBuilder().setType(FilterType.TAG).setExpression("*");
         request.getInvisibleDurationBuilder().setSeconds(3600);
         request.getLongPollingTimeoutBuilder().setSeconds(20);
-        return of("ReceiveMessage", request);
+        return request;
     }
 }
