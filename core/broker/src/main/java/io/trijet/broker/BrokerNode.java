@@ -44,7 +44,6 @@ import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.overload.SendShedder;
 import io.trijet.shard.quota.QuotaViolations;
-import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.OperatorRequests;
@@ -73,7 +72,6 @@ public final class BrokerNode implements AutoCloseable {
     private final ShardOpener newShards;
     private final RequestRouter router;
     private final SendShedder shedder;
-    private final Quotas quotas;
     private final Forwarder forwarder;
     private final FailureDetector detector;
     private final AdmissionControl admission;
@@ -121,7 +119,6 @@ public final class BrokerNode implements AutoCloseable {
         shutdown = new NodeShutdown(node, replicas, detector);
         router = node.requests().router();
         shedder = new SendShedder(parts.config(), parts.environment());
-        quotas = node.requests().quotas();
         forwarder = node.requests().forwarder();
         cluster = node.cluster();
         leads = node.routes().leads();
@@ -282,7 +279,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Who was above which quota since this node was started.
     public List<QuotaViolations.Total> quotaViolations() {
-        return quotas.violations().all();
+        return parts.requests().quotas().violations().all();
     }
 
     /// The cluster's topics and groups, as far as they are safe and known here.
