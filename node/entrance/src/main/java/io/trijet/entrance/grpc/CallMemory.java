@@ -16,8 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// cases a connection is busy once it holds more than is still free, so there is always room for the next connection.
 ///
 /// The share's other users can overdraw it by more than that reserve. The calls that keep consumers going therefore
-/// have
-/// a second one, on top of whatever the calls held when the first ran out.
+/// have a second one, on top of whatever the calls held when the first ran out.
 final class CallMemory {
     /// A few ordinary calls.
     private static final int LIGHT_BYTES = 8 << 10;
