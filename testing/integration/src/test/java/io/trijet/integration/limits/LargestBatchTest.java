@@ -12,41 +12,70 @@ import io.trijet.protocol.message.MessageProperties;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Collections;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/// A batch is one record, which the leader builds without yielding. On a starved machine that can outlast the default
-/// election time-out, so this cluster has longer ones.
+/// A batch is one record, which is built and indexed without yielding. The most costly ones cause no election.
 @Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LargestBatchTest {
-    private static final String TOPIC = "batches";
+    private final DefaultCluster cluster;
 
-    private static Frame batch(int count) {
-        var part = new BatchBody.Part(0, MemorySegment.ofArray(new byte[1]), MessageProperties.NONE);
+    LargestBatchTest() throws Exception {
+        cluster = DefaultCluster.start(TestCluster.raft().brokerNames(1));
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    private Frame send(String topic, int count, String properties) throws Exception {
+        var part = new BatchBody.Part(0, MemorySegment.ofArray(new byte[1]), MessageProperties.ofEncoded(properties));
         var send = RawClient.send(
-                TOPIC, 0, BatchBody.encode(Collections.nCopies(count, part)).toArray(ValueLayout.JAVA_BYTE));
-        return send.withFields(
-                Fields.builder().addAll(send.fields()).add("m", true).build());
+                topic, 0, BatchBody.encode(Collections.nCopies(count, part)).toArray(ValueLayout.JAVA_BYTE));
+        try (var client = cluster.connect()) {
+            return client.call(send.withFields(
+                    Fields.builder().addAll(send.fields()).add("m", true).build()));
+        }
+    }
+
+    private void requireStored(String topic, int count, String properties) throws Exception {
+        var response = send(topic, count, properties);
+        assertThat(response.code()).as(response.remark()).isZero();
+        assertThat(String.valueOf(response.fields().get("msgId")).split(",", -1))
+                .hasSize(count);
+        cluster.requireUnharmed();
+        var end = RawClient.request(RequestCode.GET_MAX_OFFSET, new byte[0], "topic", topic, "queueId", "0");
+        try (var client = cluster.connect()) {
+            TestCluster.await("all messages in the queue")
+                    .until(() -> Integer.toString(count)
+                            .equals(client.call(end).fields().get("offset")));
+        }
     }
 
     @Test
     @Tag("limit:batch-messages")
     void a_batch_has_65536_messages() throws Exception {
-        try (var cluster =
-                        DefaultCluster.start(TestCluster.raft().brokerNames(1).patient());
-                var client = cluster.connect()) {
-            cluster.nodes().createTopic(TOPIC, 1);
+        cluster.nodes().createTopic("messages", 1);
+        assertThat(send("messages", 65_537, "").remark()).contains("more than 65536 messages");
+        requireStored("messages", 65_536, "");
+    }
 
-            assertThat(client.call(batch(65_537)).remark()).contains("more than 65536 messages");
-            var response = client.call(batch(65_536));
+    @Test
+    void a_batch_has_160000_keys() throws Exception {
+        cluster.nodes().createTopic("keys", 1);
+        var keys = "KEYS\u0001" + "k ".repeat(10_000);
+        for (int count : new int[] {17, 200})
+            assertThat(send("keys", count, keys).remark()).contains("keys; send smaller batches");
+        requireStored("keys", 16, keys);
+    }
 
-            assertThat(response.code()).as(response.remark()).isZero();
-            assertThat(String.valueOf(response.fields().get("msgId")).split(",", -1))
-                    .hasSize(65_536);
-            cluster.requireUnharmed();
-            var end = RawClient.request(RequestCode.GET_MAX_OFFSET, new byte[0], "topic", TOPIC, "queueId", "0");
-            TestCluster.await("all messages in the queue")
-                    .until(() -> "65536".equals(client.call(end).fields().get("offset")));
-        }
+    @Test
+    void properties_without_values_cause_no_election() throws Exception {
+        cluster.nodes().createTopic("properties", 1);
+        requireStored("properties", 16, "\u0002".repeat(32_000));
     }
 }
