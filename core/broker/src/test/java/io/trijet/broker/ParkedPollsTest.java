@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
@@ -33,6 +35,7 @@ final class ParkedPollsTest {
     private final TestCluster.Node node = cluster.node(1);
     private final Consumers consumers = new Consumers();
     private final SimulatedLane lane;
+    private final MemoryBudget memory;
 
     ParkedPollsTest() {
         cluster.start();
@@ -41,6 +44,7 @@ final class ParkedPollsTest {
         cluster.node(0).kill();
         cluster.until(() -> node.shard().replication().leader().isEmpty());
         lane = node.machine.lane(TestCluster.SHARD);
+        memory = node.machine.environment().memory();
         for (int i = 0; i < MAX_PARKED; i++) pop();
     }
 
@@ -80,6 +84,13 @@ final class ParkedPollsTest {
         assertThat(producer.isClosed).isFalse();
         promote();
         assertThat(TestClient.field(producer.await(send), "queueOffset")).isEqualTo("1");
+    }
+
+    @Test
+    void they_count_in_the_share_for_polls() {
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isGreaterThan(500L * MAX_PARKED);
+        promote();
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
     }
 
     @Test

@@ -27,7 +27,11 @@ public final class RequestMemory {
     private final MemoryAccount account;
 
     public RequestMemory(MemoryBudget budget) {
-        account = budget.open(MemoryShare.REQUESTS);
+        this(budget.open(MemoryShare.REQUESTS));
+    }
+
+    RequestMemory(MemoryAccount account) {
+        this.account = account;
     }
 
     public boolean admits(ArrivedRequest request) {

@@ -1,11 +1,13 @@
 package io.trijet.shard.request;
 
 import io.trijet.environment.MemoryBudget;
+import io.trijet.environment.MemoryShare;
 import java.util.Optional;
 
 /// The capacity for requests that wait: a configured limit together with the memory budget. Thread-safe.
 ///
-/// Polls are many and wait for long. They have an equal limit of their own, so that they leave room for sends.
+/// Polls are many and wait for long. They have an equal limit of their own and use the share for polls, so that they
+/// leave room for sends.
 public final class RequestRoom {
     private record Part(PendingRequestLimit limit, RequestMemory memory) {}
 
@@ -13,7 +15,7 @@ public final class RequestRoom {
     private final Part others;
 
     public RequestRoom(PendingRequestLimit limit, MemoryBudget budget) {
-        polls = new Part(limit.emptyCopy(), new RequestMemory(budget));
+        polls = new Part(limit.emptyCopy(), new RequestMemory(budget.open(MemoryShare.POLLS)));
         others = new Part(limit, new RequestMemory(budget));
     }
 
