@@ -25,6 +25,9 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     /// For so long a client may hold memory that others need without making progress.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /// Netty takes long to close a stream whose response waits, and closes all of a connection in one step.
+    static final int MAX_UNSENT = 2048;
+
     private final GrpcConnection connection;
     private final GrpcConnections loop;
     private final RemotingLimits limits;
@@ -36,6 +39,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     private final SequencedSet<Runnable> paused = new LinkedHashSet<>();
 
     private long queuedBytes;
+    private int unsentCount;
     private long heldBytes;
     /// The heap of the calls, without the requests that have a `claim`.
     private long callBytes;
@@ -151,6 +155,16 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         // One for each answer that has left: all at once would fill the queue again.
         if (bytes < 0 && !mustRead() && !paused.isEmpty())
             connection.context().executor().execute(paused.removeFirst());
+    }
+
+    /// Calls began to wait for their response to leave, or ceased to (negative).
+    void unsent(int count) {
+        unsentCount += count;
+    }
+
+    /// False if so many responses wait for the client that a further call is reset instead of rejected.
+    boolean mayQueueRejection() {
+        return unsentCount < MAX_UNSENT || connection.connection().goAwaySent();
     }
 
     /// Runs `receive` at once, or when the client has read enough of its answers.

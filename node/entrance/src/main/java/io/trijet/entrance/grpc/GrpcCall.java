@@ -89,8 +89,7 @@ final class GrpcCall implements Responder {
         if (method != Method.SEND_MESSAGE
                 || !connection.client().backlog().shedsUnread(connection.loop().nanos())) return false;
         connection.loop().meter().add(BrokerMetric.SENDS_SHED, 1);
-        reader.close();
-        connection.context().executor().execute(() -> finish(SendQueues.BUSY));
+        afterRead(() -> finish(SendQueues.BUSY));
         return true;
     }
 
@@ -103,22 +102,39 @@ final class GrpcCall implements Responder {
         } else if (ofConnection > limits.connectionCalls()) {
             rejectAfterRead("this connection has " + limits.connectionCalls() + " calls in progress: "
                     + Limit.MAX_CALLS_PER_CONNECTION.key() + " = " + limits.connectionCalls());
-        } else return isWithinBudget();
+        } else return isWithinBudget(otherCallsBytes());
         return false;
     }
 
-    private boolean isWithinBudget() {
+    private long otherCallsBytes() {
+        return connection.limits().callBytes() - heldBytes;
+    }
+
+    private boolean isWithinBudget(long connectionBytes) {
         var memory = connection.loop().memory();
-        if (memory.admits(method, connection.limits().callBytes() - heldBytes)) return true;
+        if (memory.admits(method, connectionBytes)) return true;
         connection.loop().meter().add(ServerMetric.GRPC_CALLS_BUSY, 1);
         rejectAfterRead(memory.reject());
         return false;
     }
 
-    /// By then a small request has usually ended, so *busy* is one of the `SmallAnswers`, and needs no reset.
     private void rejectAfterRead(String why) {
+        afterRead(() -> reject(Code.TOO_MANY_REQUESTS, why));
+    }
+
+    /// By then a small request has usually ended, so *busy* needs no reset.
+    private void afterRead(Runnable rejection) {
         reader.close();
-        connection.context().executor().execute(() -> reject(Code.TOO_MANY_REQUESTS, why));
+        hold(0);
+        connection
+                .context()
+                .executor()
+                .execute(() -> unlessEnded(connection.limits().mayQueueRejection() ? rejection : this::reset));
+    }
+
+    /// Clients report it as `RESOURCE_EXHAUSTED`.
+    private void reset() {
+        connection.smallAnswers().reset(stream, Http2Error.ENHANCE_YOUR_CALM);
     }
 
     private void hold(long bytes) {
@@ -144,7 +160,8 @@ final class GrpcCall implements Responder {
     /// Only a receive waits for the client to read: the other calls have small answers, and free resources.
     void request(byte[] bytes) {
         var service = Objects.requireNonNull(listener);
-        if (!method.isStream() && !isWithinBudget()) return;
+        // Headers overtake requests. With equal limits, new calls would take the memory of those that are complete.
+        if (!method.isStream() && !isWithinBudget(otherCallsBytes() / 2)) return;
         holdRequest(RequestParser.objectBytes(method, bytes));
         if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
         else {
@@ -285,11 +302,13 @@ final class GrpcCall implements Responder {
         if (!isEnded) hold((long) baseBytes + CALL_BYTES);
         markEnded();
         connection.limits().queued(bytes);
+        connection.limits().unsent(1);
         connection
                 .encoder()
                 .writeHeaders(ctx, stream.id(), trailers, 0, true, ctx.newPromise())
                 .addListener(written -> {
                     connection.limits().queued(-bytes);
+                    connection.limits().unsent(-1);
                     if (!written.isSuccess()) cancel();
                     else if (stream.state().remoteSideOpen()) {
                         var _ = connection.resetStream(ctx, stream.id(), Http2Error.NO_ERROR.code(), ctx.newPromise());

@@ -158,6 +158,20 @@ final class GrpcConnection extends Http2ConnectionHandler {
         }
     }
 
+    /// For each frame of a closed stream, Netty would write a reset and flush it. Under overload there are tens of
+    /// thousands, and their client needs none.
+    @Override
+    public void onError(ChannelHandlerContext ctx, boolean isOutbound, Throwable cause) {
+        if (ctx.channel().isActive() && !isAboutClosedStream(cause)) super.onError(ctx, isOutbound, cause);
+    }
+
+    private boolean isAboutClosedStream(Throwable cause) {
+        if (!(cause instanceof Http2Exception.StreamException failure) || failure.error() != Http2Error.STREAM_CLOSED)
+            return false;
+        var stream = connection().stream(failure.streamId());
+        return stream == null || stream.state() == Http2Stream.State.CLOSED;
+    }
+
     ChannelHandlerContext context() {
         return Objects.requireNonNull(context, "not in a pipeline yet");
     }

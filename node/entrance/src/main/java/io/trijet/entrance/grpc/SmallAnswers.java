@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -54,25 +55,17 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
 
     /// Answers the call with `parts`, which take `bytes`, and closes its stream. Only if it `fits`.
     void add(Http2Stream stream, List<? extends MessageLite> parts, int bytes) {
-        var ctx = Objects.requireNonNull(context);
-        if (collected != null && collected.readableBytes() >= FULL_BYTES) pass(ctx);
-        if (collected == null) collected = ctx.alloc().ioBuffer(Math.max(lastBytes, FRAMING_BYTES + bytes));
-        collected.ensureWritable(FRAMING_BYTES + bytes);
-        frame(collected, BEGIN.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream)
+        var target = withRoom(FRAMING_BYTES + bytes);
+        frame(target, BEGIN.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream)
                 .writeBytes(BEGIN);
         try {
-            GrpcCall.encode(parts, frame(collected, bytes, Http2FrameTypes.DATA, 0, stream));
+            GrpcCall.encode(parts, frame(target, bytes, Http2FrameTypes.DATA, 0, stream));
         } catch (RuntimeException e) {
             // The frame is incomplete.
             connection.closeNow();
             throw e;
         }
-        frame(
-                        collected,
-                        SUCCESS.length,
-                        Http2FrameTypes.HEADERS,
-                        Http2Flags.END_HEADERS | Http2Flags.END_STREAM,
-                        stream)
+        frame(target, SUCCESS.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS | Http2Flags.END_STREAM, stream)
                 .writeBytes(SUCCESS);
         try {
             connection
@@ -82,8 +75,28 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         } catch (Http2Exception e) {
             throw new IllegalStateException("a window that shrinks cannot overflow", e);
         }
+        // A client that is still sending is asked to stop.
+        if (stream.state().remoteSideOpen()) reset(stream, Http2Error.NO_ERROR);
+        else close(stream);
+    }
+
+    /// Closes the stream with a frame that flow control does not hold back. Not on a connection that is leaving.
+    void reset(Http2Stream stream, Http2Error code) {
+        frame(withRoom(Http2CodecUtil.RST_STREAM_FRAME_LENGTH), Integer.BYTES, Http2FrameTypes.RST_STREAM, 0, stream)
+                .writeInt((int) code.code());
+        close(stream);
+    }
+
+    private void close(Http2Stream stream) {
         stream.close();
         connection.flushSoon();
+    }
+
+    private ByteBuf withRoom(int bytes) {
+        var ctx = Objects.requireNonNull(context);
+        if (collected != null && collected.readableBytes() >= FULL_BYTES) pass(ctx);
+        if (collected == null) collected = ctx.alloc().ioBuffer(Math.max(lastBytes, bytes));
+        return collected.ensureWritable(bytes);
     }
 
     /// A new size of the header table must be confirmed in the next header block, which only Netty does.
@@ -96,7 +109,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     boolean fits(Http2Stream stream, int bytes) {
         var windows = connection.encoder().flowController();
         return bytes <= MAX_ANSWER_BYTES
-                && stream.state() == Http2Stream.State.HALF_CLOSED_REMOTE
+                && stream.state().localSideOpen()
                 && !stream.isHeadersSent()
                 && windows.windowSize(stream) >= bytes
                 && windows.windowSize(connection.connection().connectionStream()) >= bytes
