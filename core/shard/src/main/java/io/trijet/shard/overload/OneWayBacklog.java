@@ -8,15 +8,18 @@ import java.util.ArrayDeque;
 /// That client never blocks a one-way sender. With 65,535 unwritten sends, its only I/O thread waits for itself, and
 /// all its connections stop. It numbers its requests, so a send that has waited as long as the client took for the
 /// 49,152 before it has about that many behind it. A shorter burst is never dropped. Owned by the connection's loop.
-
 final class OneWayBacklog {
     private static final int MARK_REQUESTS = 8192;
     private static final int MARKS = 6;
+
+    /// The numbers count all requests of the client's process. A few one-way sends among them do not fill its queue.
+    private static final int MIN_MARK_SENDS = 128;
 
     /// The stamps at the last marks, oldest first.
     private final ArrayDeque<Long> markMillis = new ArrayDeque<>(MARKS + 1);
 
     private int markOpaque;
+    private int sendsSinceMark;
 
     /// The node's clock minus the stamp of the send that waited least.
     private long leastLagMillis = Long.MAX_VALUE;
@@ -41,7 +44,9 @@ final class OneWayBacklog {
             markMillis.clear();
             leastLagMillis = Long.MAX_VALUE;
         }
-        if (!markMillis.isEmpty() && opaque - markOpaque < MARK_REQUESTS) return;
+        sendsSinceMark++;
+        if (!markMillis.isEmpty() && (opaque - markOpaque < MARK_REQUESTS || sendsSinceMark < MIN_MARK_SENDS)) return;
+        sendsSinceMark = 0;
         markOpaque = opaque;
         if (markMillis.size() > MARKS) markMillis.removeFirst();
         markMillis.add(bornMillis);

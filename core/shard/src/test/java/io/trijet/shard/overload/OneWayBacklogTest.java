@@ -71,6 +71,18 @@ final class OneWayBacklogTest {
         assertThat(stored).isEqualTo(490_000);
     }
 
+    /// The process makes 100,000 other requests per second, and its 200 one-way sends come to wait for 2 s.
+    @Test
+    void a_few_one_way_sends_among_many_other_requests_are_kept() {
+        for (long bornMillis = 0; bornMillis < 60_000; bornMillis += 5) {
+            long nowNanos = (bornMillis + bornMillis / 30) * 1_000_000;
+            backlog.paused(nowNanos);
+            opaque += 500;
+            if (backlog.isExcess(opaque, skewMillis + bornMillis, nowNanos)) dropped++;
+        }
+        assertThat(dropped).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, -6_000, 3_600_000})
     void a_step_of_the_clients_clock_drops_nothing(long stepMillis) {
