@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// Clients stamp each send with their own clock. The estimate is how far these stamps have fallen behind the node's
 /// clock since the backlog began, so the clocks need not agree. A client may also set any stamp, so the estimate counts
 /// only once the node has been behind that connection for a second without a break. Owned by the connection's loop.
-
 public final class SendBacklog {
     static final long STANDING_NANOS = 1_000_000_000L;
 

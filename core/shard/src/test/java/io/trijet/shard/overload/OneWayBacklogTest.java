@@ -50,8 +50,16 @@ final class OneWayBacklogTest {
     }
 
     @Test
+    void a_single_burst_that_fits_the_clients_queue_is_stored_whole() {
+        offer(1_000, 65);
+        offer(0, 7_000);
+
+        assertThat(stored).isEqualTo(65_000);
+    }
+
+    @Test
     void an_earlier_flood_does_not_count_against_a_burst() {
-        offer(1_000, 60);
+        offer(1_000, 80);
         offer(0, 10_000);
         stored = 0;
 
