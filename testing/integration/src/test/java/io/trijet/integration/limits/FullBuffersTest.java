@@ -22,9 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// All limits of both protocols' connections, exceeded at the same time on one node. Together they allow several times
 /// the node's memory, so only the memory budget protects it.
-///
-/// Election time-outs are long: the load takes the processors from the node, and one full collection can then outlast
-/// the default ones.
 @Tag("long")
 final class FullBuffersTest {
     /// Of each kind of client: at least one for each event loop.
@@ -35,8 +32,8 @@ final class FullBuffersTest {
     void a_node_with_ten_thousand_connections_outlasts_all_of_its_buffers_being_full(
             String loops, @TempDir Path directory) throws Exception {
         var tls = new TlsSockets(directory);
-        try (var cluster = DefaultCluster.start(
-                        tls.permittedIn(TestCluster.raft().with("loops", loops).patient()));
+        try (var cluster =
+                        DefaultCluster.start(tls.permittedIn(TestCluster.raft().with("loops", loops)));
                 var node = new LoadedNode(cluster)) {
             var copied = node.fill(node.topic(), 32, LoadedNode.COPIED_BYTES);
             var large = node.fill(node.topic(), 70, MIB);
