@@ -19,8 +19,8 @@ import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.BrokerTopics;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,9 @@ public final class TopicCreator {
 
     /// One topic that is being made.
     private static final class Making {
-        final List<Waiter> waiters = new ArrayList<>();
+        /// By number, so that a timer does not keep a message after its wait.
+        final Map<Long, Waiter> waiters = new LinkedHashMap<>();
+
         boolean isMade;
     }
 
@@ -57,6 +59,7 @@ public final class TopicCreator {
     private final ShardContext context;
     private final Parts parts;
     private final Map<String, Making> makings = new HashMap<>();
+    private long waiterCount;
 
     /// `shared` is where shards other than the first see that a topic is made.
     public TopicCreator(ShardContext context, Parts parts, SharedCatalog shared) {
@@ -102,16 +105,17 @@ public final class TopicCreator {
             return;
         }
         var waiter = new Waiter(exchange, bytes, then);
+        long number = waiterCount++;
         var known = makings.get(topic.name());
         if (known != null) {
-            known.waiters.add(waiter);
+            known.waiters.put(number, waiter);
         } else {
             var making = new Making();
-            making.waiters.add(waiter);
+            making.waiters.put(number, waiter);
             makings.put(topic.name(), making);
             ask(topic, making, exchange);
         }
-        context.after(context.config().limits().get(Limit.REQUEST_BUDGET), () -> giveUp(topic.name(), waiter));
+        context.after(context.config().limits().get(Limit.REQUEST_BUDGET), () -> giveUp(topic.name(), number));
     }
 
     private void ask(TopicConfig topic, Making making, Exchange exchange) {
@@ -143,7 +147,7 @@ public final class TopicCreator {
             return;
         }
         makings.remove(topic, making);
-        for (var waiter : making.waiters) {
+        for (var waiter : making.waiters.values()) {
             parts.parked.give(waiter.bytes);
             if (answer.isEmpty()) abandon(topic, waiter.exchange);
             else reject(topic, answer.get(), waiter.exchange);
@@ -171,7 +175,7 @@ public final class TopicCreator {
             var making = makings.get(name);
             if (making == null || !making.isMade || parts.topics.find(name) == null) continue;
             makings.remove(name);
-            for (var waiter : making.waiters) {
+            for (var waiter : making.waiters.values()) {
                 parts.parked.give(waiter.bytes);
                 if (parts.leadership.isHere()) waiter.exchange.guard(waiter.then);
                 else waiter.exchange.abandon("leadership was lost while topic " + name + " was being created");
@@ -179,9 +183,11 @@ public final class TopicCreator {
         }
     }
 
-    private void giveUp(String topic, Waiter waiter) {
+    private void giveUp(String topic, long number) {
         var making = makings.get(topic);
-        if (making == null || !making.waiters.remove(waiter)) return;
+        if (making == null) return;
+        var waiter = making.waiters.remove(number);
+        if (waiter == null) return;
         if (making.waiters.isEmpty()) makings.remove(topic);
         parts.parked.give(waiter.bytes);
         abandon(topic, waiter.exchange);
