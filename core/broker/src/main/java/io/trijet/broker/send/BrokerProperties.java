@@ -57,6 +57,7 @@ public final class BrokerProperties {
         var stamped = clean.plus(constant);
         if (clean.contains(PropertyNames.UNIQUE_KEY)) return stamped;
         var id = ids.next(Instant.ofEpochMilli(clock.wallMillis()));
+        if (clean.hasIncompletePair()) return stamped.with(PropertyNames.UNIQUE_KEY, id);
         return stamped.plus(MessageProperties.of(PropertyNames.UNIQUE_KEY, id));
     }
 

@@ -110,8 +110,18 @@ public final class MessageProperties {
         for (int at = 0; at < encoded.length; ) {
             int valueEnd = valueEnd(at);
             int nameEnd = nameEnd(at, valueEnd);
-            for (var name : names)
-                if (nameEnd < valueEnd && nameEnd - at == name.length() && isName(name, at)) return true;
+            boolean hasName = nameEnd < valueEnd || nameEnd == encoded.length;
+            for (var name : names) if (hasName && nameEnd - at == name.length() && isName(name, at)) return true;
+            at = valueEnd + 1;
+        }
+        return false;
+    }
+
+    /// True if a pair lacks its name or value. An edit drops such a pair, whereas `plus` keeps it.
+    public boolean hasIncompletePair() {
+        for (int at = 0; at < encoded.length; ) {
+            int valueEnd = valueEnd(at);
+            if (!isPair(at, nameEnd(at, valueEnd), valueEnd)) return true;
             at = valueEnd + 1;
         }
         return false;

@@ -52,6 +52,10 @@ final class MessagePropertiesTest {
         assertThat(KEYS_AND_TAGS.containsAny("DELAY", "TAGS")).isTrue();
         assertThat(KEYS_AND_TAGS.containsAny("DELAY", "KEY", "TAG", "EYS", "")).isFalse();
         assertThat(MessageProperties.NONE.containsAny("KEYS")).isFalse();
+        assertThat(MessageProperties.ofEncoded("a\1b\2DELAY").containsAny("DELAY"))
+                .isTrue();
+        assertThat(MessageProperties.ofEncoded("DELAY\2a\1b").containsAny("DELAY"))
+                .isFalse();
     }
 
     @Test
