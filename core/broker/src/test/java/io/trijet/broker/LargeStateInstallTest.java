@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryShare;
+import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
@@ -15,15 +16,19 @@ import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.LinkQuality;
 import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A `raft` node that was away while the log's start was deleted gets a snapshot of 3 MB.
+/// A node that was away while the log's start was deleted gets a snapshot of 3 MB.
 @Tag("long")
 final class LargeStateInstallTest {
-    private final TestCluster cluster = new TestCluster(ReplicationMode.RAFT, 3, LargeStateInstallTest::keepingLittle);
-    private final TestCluster.Node behind = cluster.node(2);
+    private TestCluster cluster = cluster(ReplicationMode.RAFT);
+    private TestCluster.Node behind = cluster.node(2);
+
+    private static TestCluster cluster(ReplicationMode mode) {
+        return new TestCluster(mode, 3, LargeStateInstallTest::keepingLittle);
+    }
 
     private static NodeConfig.Settings keepingLittle(NodeConfig.Settings settings) {
         var usual = settings.replication();
@@ -33,8 +38,7 @@ final class LargeStateInstallTest {
                 .with(new ReplicationConfig(usual.flush(), usual.pace(), usual.shipping(), limits, usual.elections()));
     }
 
-    @BeforeEach
-    void leaveOneNodeBehind() {
+    private void leaveOneNodeBehind() {
         cluster.opener = ReplicationFactory::open;
         cluster.start();
         cluster.pass(Duration.ofSeconds(3));
@@ -53,7 +57,7 @@ final class LargeStateInstallTest {
 
     /// Decoding takes no virtual time, so other long work has to end the loop's turns.
     private void workOn(Lane lane) {
-        cluster.world.spend(Duration.ofMillis(2).toNanos());
+        cluster.world.spend(Duration.ofMillis(5).toNanos());
         lane.yieldThen(() -> workOn(lane));
     }
 
@@ -74,7 +78,25 @@ final class LargeStateInstallTest {
     }
 
     @Test
+    void a_promotion_waits_for_the_state_that_it_has_fetched() {
+        cluster = cluster(ReplicationMode.SYNC);
+        behind = cluster.node(2);
+        leaveOneNodeBehind();
+        cluster.node(0).kill();
+        cluster.pass(Duration.ofSeconds(3));
+        var outcomes = new ArrayList<PromoteOutcome>();
+
+        behind.broker().promote(TestCluster.SHARD, false, outcomes::add);
+        awaitPartOfTheState();
+        cluster.until(() -> !outcomes.isEmpty());
+
+        assertThat(outcomes).singleElement().isInstanceOf(PromoteOutcome.Promoted.class);
+        awaitInstalled();
+    }
+
+    @Test
     void the_state_is_loaded_in_steps_that_a_leader_change_does_not_disturb() {
+        leaveOneNodeBehind();
         awaitPartOfTheState();
         cluster.node(0).kill();
         cluster.node(0).start();
@@ -84,6 +106,7 @@ final class LargeStateInstallTest {
 
     @Test
     void a_power_cut_while_the_state_is_loaded_loses_nothing() {
+        leaveOneNodeBehind();
         awaitPartOfTheState();
         behind.cutPower();
         behind.start();
@@ -93,6 +116,7 @@ final class LargeStateInstallTest {
 
     @Test
     void a_snapshot_whose_sender_dies_leaves_no_open_file() {
+        leaveOneNodeBehind();
         cluster.network.quality(
                 cluster.node(0).config.self(), behind.config.self(), LinkQuality.PERFECT.withBandwidth(4_000_000));
         cluster.until(this::hasSpool);

@@ -87,6 +87,11 @@ public final class ReplicatedState {
         return isHere;
     }
 
+    /// True while a snapshot is decoded, which needs nothing more from other members.
+    public boolean isLoading() {
+        return installing.isLoading();
+    }
+
     /// The state cannot be had here and none is on its way.
     public boolean needsSnapshot() {
         return !isHere && !installing.isUnderWay();

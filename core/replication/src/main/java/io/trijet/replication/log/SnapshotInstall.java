@@ -68,6 +68,10 @@ public final class SnapshotInstall {
         return awaited.isPresent();
     }
 
+    boolean isLoading() {
+        return loading.isPresent();
+    }
+
     /// Keeps the log if it ends where the leader continues; otherwise discards it and restarts there.
     public void adopt(HardStateStore.Snapshot snapshot) throws IOException {
         boolean isKept = log.lastPoint().equals(snapshot.at());
@@ -129,7 +133,10 @@ public final class SnapshotInstall {
     private void takeWhenThere(Predicate<MemorySegment> isLoaded) throws IOException {
         if (awaited.isEmpty()) return;
         var stateAt = awaited.get();
-        if (log.persistedEnd() < stateAt.position() || kept.isIncomplete()) return;
+        if (log.persistedEnd() < stateAt.position() || kept.isIncomplete()) {
+            loading = Optional.empty();
+            return;
+        }
         if (isOfThisLog(stateAt)) {
             if (loading.isEmpty()) loading = store.snapshot();
             var snapshot = loading.orElseThrow();

@@ -262,7 +262,7 @@ public final class TermTakeover implements ReplicaRole {
             return;
         }
         long now = parts.clock().nanos();
-        if (log.end() != moved.end) {
+        if (log.end() != moved.end || parts.local().state().isLoading()) {
             moved.end = log.end();
             moved.nanos = now;
         }
