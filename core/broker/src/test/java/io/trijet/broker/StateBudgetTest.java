@@ -157,9 +157,9 @@ final class StateBudgetTest {
         done(client.setMode("g".repeat(120), "POP"));
     }
 
-    @Test
-    @Tag("long")
-    void a_replica_moves_to_a_node_only_if_its_heap_can_hold_the_state() {
+    /// Returns the small node, which has no replica of the second broker name. That one's state is a little beyond
+    /// `LIMIT`.
+    private TestCluster.Node startFourNodes() {
         cluster = cluster(4);
         var list = threeReplicas();
         var small = cluster.nodes.stream()
@@ -174,6 +174,33 @@ final class StateBudgetTest {
         var client = withBacklog(1);
         for (int popped = 0; popped < BACKLOG; popped += 32) done(client.pop("g"));
         cluster.pass(REPORTED);
+        return small;
+    }
+
+    @Test
+    @Tag("long")
+    void a_repair_may_exceed_the_share_by_half() {
+        var small = startFourNodes();
+        var lost = cluster.node(3);
+        var repaired = threeReplicas().with(lost.config.self(), NodeList.Role.AWAY);
+        restart(cluster.nodes.indexOf(small), SMALL_HEAP * 2 / 3);
+        assertThat(change(repaired).orElseThrow()).contains("TRIJET_NODE_HEAP=2m");
+        restart(cluster.nodes.indexOf(small), SMALL_HEAP);
+        lost.kill();
+        cluster.pass(Duration.ofSeconds(6));
+
+        assertThat(change(repaired)).isEmpty();
+
+        cluster.pass(Duration.ofSeconds(15));
+        assertThat(used(cluster.nodes.indexOf(small))).isGreaterThan(LIMIT);
+        client(1).send(1);
+    }
+
+    @Test
+    @Tag("long")
+    void a_replica_moves_to_a_node_only_if_its_heap_can_hold_the_state() {
+        var small = startFourNodes();
+        var list = threeReplicas();
         var without = list.with(list.votersOf(1).stream().sorted().toList().getLast(), NodeList.Role.LEAVING);
 
         assertThat(change(without).orElseThrow())

@@ -23,6 +23,9 @@ public final class StateMemory {
     /// The other nodes are notified early when a shard has grown by this fraction of the smallest limit.
     private static final int NOTIFIED_FRACTION = 64;
 
+    /// A repair may fill a node's share so far: a missing replica is worse than new state that is busy.
+    private static final int REPAIR_PERCENT = 150;
+
     /// Another node: how much state it can hold, and the shards of which it has a replica, one bit for each.
     public record Peer(NodeId node, long limitBytes, int shards) {
         boolean keeps(int shard) {
@@ -158,10 +161,12 @@ public final class StateMemory {
     public Optional<String> objection(NodeList before, NodeList next) {
         var limits = new TreeMap<>(Map.of(config.self(), limitBytes()));
         for (var peer : peers) limits.put(peer.node, peer.limitBytes);
+        boolean isRepair = !before.with(NodeList.Role.AWAY).containsAll(next.with(NodeList.Role.AWAY));
         for (var limit : limits.entrySet()) {
             var node = limit.getKey();
             long bytes = placedBytes(next, node);
-            if (next.isPresent(node) && bytes > Math.max(limit.getValue(), placedBytes(before, node)))
+            long maxBytes = isRepair ? limit.getValue() / 100 * REPAIR_PERCENT : limit.getValue();
+            if (next.isPresent(node) && bytes > Math.max(maxBytes, placedBytes(before, node)))
                 return Optional.of(node + " would have more replicated state than its heap can hold: restart it with"
                         + " TRIJET_NODE_HEAP=" + StateSize.heapMebibytes(bytes) + "m, or add nodes first");
         }
