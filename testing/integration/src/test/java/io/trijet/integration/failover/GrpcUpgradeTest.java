@@ -22,18 +22,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster of the last released version gets this one, node by node, under official clients of version 5. Needs this
+/// A cluster of a released version gets this one, node by node, under official clients of version 5. Needs this
 /// repository's history; the released version is built once, which takes minutes.
 @Tag("long")
 final class GrpcUpgradeTest {
-    private static final String RELEASED = "4880c55b";
 
     @TempDir
     private Path directory;
 
     /// The arguments of a JVM that runs a node of the released version.
-    private static Path released() throws Exception {
-        var sources = EarlierBuild.of(SourceTree.root(), RELEASED).directory();
+    private static Path released(String commit) throws Exception {
+        var sources = EarlierBuild.of(SourceTree.root(), commit).directory();
         assertThat(Programs.run(List.of(sources.resolve("trijet").toString(), "server", "--help")))
                 .startsWith("0 ");
         try (var files = Files.find(sources.resolve(".trijet"), 2, (file, _) -> file.endsWith("server.args"))) {
@@ -42,9 +41,18 @@ final class GrpcUpgradeTest {
     }
 
     @Test
-    void clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
+    void from_level_3_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
+        upgrade("4880c55b", 3);
+    }
+
+    @Test
+    void from_level_4_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
+        upgrade("0b7947a4", 4);
+    }
+
+    private void upgrade(String commit, int level) throws Exception {
         // Each start of a node reads this file anew.
-        var arguments = Files.copy(released(), directory.resolve("node.args"));
+        var arguments = Files.copy(released(commit), directory.resolve("node.args"));
         var present = Programs.node();
         var command = new NodeCommand(present.java(), List.of("@" + arguments, "-XX:TieredStopAtLevel=1"));
         try (var cluster = TestCluster.raft().startedBy(command).start();
@@ -71,7 +79,7 @@ final class GrpcUpgradeTest {
                 assertThat(cluster.get("n0", "/v1/replication")
                                 .path("featureLevel")
                                 .asInt())
-                        .isEqualTo(3);
+                        .isEqualTo(level);
                 assertThat(cluster.trijet("upgrade", "--finish")).startsWith("0 ");
                 traffic.awaitMore();
                 traffic.requireUndisturbed();
