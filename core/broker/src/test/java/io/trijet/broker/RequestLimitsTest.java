@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The default limits on requests in progress, reached at one instant by clients without backpressure. Where the
-/// default
-/// heap holds less, the test reaches its budget, and then the limit on a larger heap.
+/// default heap holds less, the test reaches its budget, and then the limit on a larger heap.
 @Tag("long")
 final class RequestLimitsTest {
     private static final long LARGE_HEAP_BYTES = 1L << 30;

@@ -119,8 +119,7 @@ public interface Replication extends AutoCloseable {
         void emptied(long position);
 
         /// Lets the listener read the state that `restored` will bring without blocking the lane. Called after
-        /// `emptied`
-        /// at each tick, until it returns true, but not at the start.
+        /// `emptied` at each tick, until it returns true, but not at the start.
         default boolean load(MemorySegment state) {
             return true;
         }

@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 
 final class ChosenHeapTest {
     private static List<String> line(int mebibytes, String options) {
-        var text = "java -Xmx64m -XX:MaxDirectMemorySize=%sm -Xmx%sm -Dtrijet.heap.ceiling=1000m %s Main server";
-        return List.of(text.formatted(2 * mebibytes, mebibytes, options).split(" "));
+        var text = "java -Xmx64m -XX:MaxDirectMemorySize=%sm -Xmx%sm -Dtrijet.heap.ceiling=1000m %s Main server"
+                .formatted(2 * mebibytes, mebibytes, options);
+        return List.of(text.split(" "));
     }
 
     @Test

@@ -89,8 +89,7 @@ final class DerivedState {
     }
 
     /// Reads another member's checkpoint in steps, after `clear`: it can take seconds, and the lane's event loop may
-    /// lead
-    /// other shards. True once `restore` has little or nothing left to read.
+    /// lead other shards. True once `restore` has little or nothing left to read.
     boolean load(MemorySegment state) {
         if (state.byteSize() <= SMALL_BYTES) return true;
         var reader = loading;

@@ -63,10 +63,9 @@ public final class RequestParser {
             int tag = input.readTag();
             int wireType = WireFormat.getTagWireType(tag);
             var field = groupDepth > 0 ? null : type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-            boolean isNested = field != null
+            if (field != null
                     && field.getType() == FieldDescriptor.Type.MESSAGE
-                    && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;
-            if (isNested) {
+                    && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
                 int outer = input.pushLimit(input.readRawVarint32());
                 count += countFields(input, field.getMessageType());
                 input.popLimit(outer);

@@ -10,8 +10,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// Reads a checkpoint, in the layout shown in `StateSnapshot`, in as many steps as the caller chooses. Owned by the
-/// code
-/// that loads the checkpoint.
+/// code that loads the checkpoint.
 public final class SnapshotReader {
     private final StateReader in;
     private final UnaryOperator<BrokerState> afterPiece;
