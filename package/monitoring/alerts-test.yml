@@ -107,6 +107,7 @@ tests:
       - {series: 'trijet_broker_messages_dead_total{instance="c"}', values: '5x80'}
       - {series: 'trijet_broker_sends_busy_total{instance="b"}', values: '0+3x80'}
       - {series: 'trijet_broker_sends_busy_total{instance="c"}', values: '7x80'}
+      - {series: 'trijet_broker_sends_shed_total{instance="d"}', values: '0+3x80'}
     alert_rule_test:
       - {eval_time: 30s, alertname: TrijetNodeDown}
       - eval_time: 15m
@@ -175,7 +176,9 @@ tests:
         alertname: TrijetSendsRefused
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "b rejects sends: too many await commit"}
+            exp_annotations: {summary: "b rejects sends: it is overloaded"}
+          - exp_labels: {severity: warning, instance: d}
+            exp_annotations: {summary: "d rejects sends: it is overloaded"}
   - interval: 1m
     input_series:
       - {series: 'trijet_replication_node_slow{instance="a"}', values: '0x70'}

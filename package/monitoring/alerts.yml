@@ -111,7 +111,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "messages were dead-lettered after too many failures"}
       - alert: TrijetSendsRefused
-        expr: rate(trijet_broker_sends_busy_total[5m]) > 0
+        expr: rate(trijet_broker_sends_busy_total[5m]) > 0 or rate(trijet_broker_sends_shed_total[5m]) > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} rejects sends: too many await commit"}
+        annotations: {summary: "{{ $labels.instance }} rejects sends: it is overloaded"}
