@@ -74,7 +74,7 @@ public final class Call {
     }
 
     /// Notes that its client made the call so long ago, which may be before its headers were read.
-    public void hasWaited(long nanos) {
+    public void noteWait(long nanos) {
         waitedNanos = Math.max(0, nanos - (lane.nanos() - beganNanos));
     }
 

@@ -60,7 +60,7 @@ public final class SendQueues {
         if (bornMillis <= 0) return false;
         boolean isLate = backlog.isLate(bornMillis, lane.nanos(), call.timeoutNanos() / 2, call.timeoutNanos() / 6);
         if (isLate) call.post(() -> shed(call));
-        else call.hasWaited(backlog.waitedNanos());
+        else call.noteWait(backlog.waitedNanos());
         return isLate;
     }
 

@@ -8,8 +8,8 @@ import java.util.List;
 ///
 /// That client never blocks a one-way sender. With 65,535 unwritten sends, its only I/O thread waits for itself, and
 /// all its connections stop. It numbers its requests, so a send that has waited as long as the client took for the
-/// 49,152 before it has about that many behind it. A single burst that fits its queue is never dropped. Owned by the
-/// connection's loop.
+/// 49,152 before it has about that many behind it. The first 65,535 requests of a connection are never dropped. Owned
+/// by the connection's loop.
 final class OneWayBacklog {
     private static final int MARK_REQUESTS = 8192;
     private static final int MARKS = 8;

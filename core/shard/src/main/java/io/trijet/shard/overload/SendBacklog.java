@@ -20,7 +20,7 @@ public final class SendBacklog {
     /// Stamps of a client's threads may be out of order by this much. A clock advances by more during the patience.
     static final long SLACK_MILLIS = 500;
 
-    /// After a send that is shed, so many more are if they follow within that time. They have waited about as long.
+    /// How many sends within `UNREAD_NANOS` of a shed one are shed too. Their wait is about the same.
     static final int UNREAD_SENDS = 63;
 
     static final long UNREAD_NANOS = 50_000_000L;
