@@ -95,7 +95,7 @@ enum Fault {
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
     SMALL_HEAPS,
-    /// Never drawn: two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
+    /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
     LIGHT_LOAD;

@@ -33,7 +33,7 @@ final class FaultSchedule extends FaultSource {
     }
 
     private long calm() {
-        long mean = cluster.plan().meanCalmNanos() * KINDS;
+        long mean = cluster.plan().intensity().meanCalmNanos() * KINDS;
         return 1 + (long) (-Math.log(1 - when.nextDouble()) * mean);
     }
 

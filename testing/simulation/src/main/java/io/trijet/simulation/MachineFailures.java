@@ -88,7 +88,7 @@ final class MachineFailures extends FaultSource {
     }
 
     private long downNanos() {
-        if (cluster.plan().restartsFast()) return 200_000 + chance.nextLong(8 * RunPlan.MILLI);
+        if (cluster.plan().intensity().restartsFast()) return 200_000 + chance.nextLong(8 * RunPlan.MILLI);
         // With short retention more often, so that the log may be deleted meanwhile.
         int seldom = cluster.plan().keeping().isShort() ? 2 : 3;
         return chance.nextInt(seldom) == 0

@@ -68,9 +68,9 @@ final class Shrinker {
     }
 
     private void halveClients() {
-        for (int max = plan().producers() / 2; max >= 1; max /= 2)
+        for (int max = plan().load().producers() / 2; max >= 1; max /= 2)
             if (!keepIfItFails(smallest.withProducers(max))) break;
-        for (int max = plan().consumers() / 2; max >= 1; max /= 2)
+        for (int max = plan().load().consumers() / 2; max >= 1; max /= 2)
             if (!keepIfItFails(smallest.withConsumers(max))) break;
     }
 

@@ -57,8 +57,10 @@ final class SimulatedClient {
         this.self = self;
         chance = world.random("caller " + self);
         for (var member : cluster.members()) {
-            cluster.network().quality(self, member.id(), cluster.plan().clients());
-            cluster.network().quality(member.id(), self, cluster.plan().clients());
+            cluster.network()
+                    .quality(self, member.id(), cluster.plan().intensity().clients());
+            cluster.network()
+                    .quality(member.id(), self, cluster.plan().intensity().clients());
         }
     }
 

@@ -109,7 +109,9 @@ final class SimulatedCluster {
     /// Gives the links between members the planned bad quality.
     void wearOut() {
         for (var one : members)
-            for (var other : members) if (one != other) network.quality(one.id(), other.id(), plan.members());
+            for (var other : members)
+                if (one != other)
+                    network.quality(one.id(), other.id(), plan.intensity().members());
     }
 
     /// Formats every machine's disk as an initial member of the cluster, as `trijet up` does.

@@ -81,8 +81,12 @@ final class SimulatedGrpcLoad {
         create();
         for (var machine : MACHINES) {
             for (var member : cluster.members()) {
-                cluster.network().quality(machine, member.id(), cluster.plan().clients());
-                cluster.network().quality(member.id(), machine, cluster.plan().clients());
+                cluster.network()
+                        .quality(
+                                machine, member.id(), cluster.plan().intensity().clients());
+                cluster.network()
+                        .quality(
+                                member.id(), machine, cluster.plan().intensity().clients());
             }
             for (var source : SOURCES) startWorker(machine, source, source.group());
         }

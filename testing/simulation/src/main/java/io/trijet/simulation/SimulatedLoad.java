@@ -37,9 +37,9 @@ final class SimulatedLoad {
         this.cluster = cluster;
         this.demands = demands;
         plan = cluster.plan();
-        for (int i = 0; i < plan.producers(); i++) machines.add(new NodeId("p" + i));
-        for (int i = 0; i < plan.consumers(); i++) machines.add(new NodeId("c" + i));
-        if (plan.hasTransactions()) machines.add(new NodeId("t0"));
+        for (int i = 0; i < plan.load().producers(); i++) machines.add(new NodeId("p" + i));
+        for (int i = 0; i < plan.load().consumers(); i++) machines.add(new NodeId("c" + i));
+        if (plan.load().hasTransactions()) machines.add(new NodeId("t0"));
         pops = new SimulatedPops(cluster, history);
         machines.addAll(pops.machines());
     }
@@ -50,7 +50,7 @@ final class SimulatedLoad {
     }
 
     List<String> topics() {
-        return plan.hasTransactions() ? List.of(TOPIC, SimulatedTransactions.TOPIC) : List.of(TOPIC);
+        return plan.load().hasTransactions() ? List.of(TOPIC, SimulatedTransactions.TOPIC) : List.of(TOPIC);
     }
 
     Stream<GroupConfig> groups() {
@@ -69,13 +69,13 @@ final class SimulatedLoad {
     }
 
     void start() {
-        for (int i = 0; i < plan.producers(); i++)
+        for (int i = 0; i < plan.load().producers(); i++)
             producers.add(new SimulatedProducer(new SimulatedClient(cluster, machines.get(i)), TOPIC, history));
-        for (int i = 0; i < plan.consumers(); i++) {
-            var caller = new SimulatedClient(cluster, machines.get(plan.producers() + i));
+        for (int i = 0; i < plan.load().consumers(); i++) {
+            var caller = new SimulatedClient(cluster, machines.get(plan.load().producers() + i));
             for (var queue : queues()) consumers.add(new SimulatedConsumer(caller, "group-" + i, queue, history));
         }
-        if (plan.hasTransactions())
+        if (plan.load().hasTransactions())
             transactions.add(new SimulatedTransactions(new SimulatedClient(cluster, new NodeId("t0"))));
         // Else nobody can say when a message is due.
         if (WrongClocks.isTimeKnown(plan) && !plan.isLight())

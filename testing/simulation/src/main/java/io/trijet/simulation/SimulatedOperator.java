@@ -88,7 +88,7 @@ final class SimulatedOperator {
     }
 
     private void promote(SimulatedMember member) {
-        boolean accepts = cluster.plan().mayLoseData() && rejections >= REJECTIONS_BEFORE_LOSS;
+        boolean accepts = cluster.plan().intensity().mayLoseData() && rejections >= REJECTIONS_BEFORE_LOSS;
         isAsking = true;
         hasPromoted = true;
         if (accepts) {

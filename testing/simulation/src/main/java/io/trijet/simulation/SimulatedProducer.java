@@ -41,7 +41,8 @@ final class SimulatedProducer extends SimulatedApplication {
         List<SendProtocol.Draft> drafts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             var id = caller.self() + "-" + sequence++;
-            drafts.add(new SendProtocol.Draft(id, MessageBodies.of(id, chance.nextInt(plan.maxBodyBytes()))));
+            drafts.add(new SendProtocol.Draft(
+                    id, MessageBodies.of(id, chance.nextInt(plan.load().maxBodyBytes()))));
         }
         if (count > 1) situations.met(Situation.BATCH_SENT);
         attempt(new SendProtocol.Load(new QueueId(anyGroup(), topic, chance.nextInt(plan.queues())), drafts), 1);
@@ -61,9 +62,9 @@ final class SimulatedProducer extends SimulatedApplication {
             switch (outcome) {
                 case OK -> {
                     acknowledged += load.drafts().size();
-                    pause(plan.pauseNanos());
+                    pause(plan.load().pauseNanos());
                 }
-                case STORED -> pause(plan.pauseNanos());
+                case STORED -> pause(plan.load().pauseNanos());
                 case FAIL, UNKNOWN -> failed(load, attempt);
             }
         });

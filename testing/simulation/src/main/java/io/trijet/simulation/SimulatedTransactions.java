@@ -67,7 +67,8 @@ final class SimulatedTransactions extends SimulatedApplication {
             goOn();
             return;
         }
-        var draft = new SendProtocol.Draft(id, MessageBodies.of(id, chance.nextInt(plan.maxBodyBytes())));
+        var draft = new SendProtocol.Draft(
+                id, MessageBodies.of(id, chance.nextInt(plan.load().maxBodyBytes())));
         var load = new SendProtocol.Load(queue, new ArrayList<>(List.of(draft)));
         caller.ask(leader.get(), SendProtocol.askHalf(load, GROUP, plan.queues(), world.nanos()), reply -> {
             if (SendProtocol.outcome(reply) == SendOutcome.OK) stored(id, shard, leader.get(), reply);

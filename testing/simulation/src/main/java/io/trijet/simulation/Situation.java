@@ -32,13 +32,13 @@ enum Situation {
     /// What a leader made safe was seen in two zones.
     SAFE_IN_TWO_ZONES(In.RAFT),
     MAJORITY_LOST(In.RAFT),
-    MIRROR_KILLED(In.ASKED_FOR),
+    MIRROR_KILLED(In.RAFT),
     /// It reached the destination after the mirror had given it up.
-    MIRROR_SEND_HELD_BACK(In.ASKED_FOR),
-    COPIED_TWICE(In.ASKED_FOR),
-    DEAD_LETTER_COPIED_TWICE(In.ASKED_FOR),
-    SITE_LOST(In.ASKED_FOR),
-    SITE_LEFT_AS_PLANNED(In.ASKED_FOR),
+    MIRROR_SEND_HELD_BACK(In.RAFT),
+    COPIED_TWICE(In.RAFT),
+    DEAD_LETTER_COPIED_TWICE(In.RAFT),
+    SITE_LOST(In.RAFT),
+    SITE_LEFT_AS_PLANNED(In.RAFT),
     RECOVERED_BY_FORCE(In.RAFT, ReplicationMetric.FORCED_RECOVERIES),
     GENERATION_JOINED(In.RAFT, ReplicationMetric.GENERATIONS_JOINED),
     OFFSET_DISTRUSTED(In.RAFT, BrokerMetric.OFFSETS_DISTRUSTED),
@@ -184,14 +184,11 @@ enum Situation {
         SYNC_AND_RAFT,
         ASYNC,
         SYNC,
-        RAFT,
-        /// Only with a fault that no seed draws.
-        ASKED_FOR;
+        RAFT;
 
         boolean has(ReplicationMode mode) {
             return switch (this) {
                 case ALL -> true;
-                case ASKED_FOR -> false;
                 case REPLICATED -> mode != ReplicationMode.SINGLE;
                 case PROMOTED -> mode == ReplicationMode.ASYNC || mode == ReplicationMode.SYNC;
                 case SYNC_AND_RAFT -> mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT;

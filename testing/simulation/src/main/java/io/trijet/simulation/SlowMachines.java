@@ -17,7 +17,7 @@ final class SlowMachines extends FaultSource {
             member.machine().disk().faults().slowUntil(over, late);
             return;
         }
-        var usual = cluster.plan().members();
+        var usual = cluster.plan().intensity().members();
         speak(member, usual.withDelay(late, usual.meanExtraNanos()));
         world.at(over, () -> {
             if (!isOver()) speak(member, usual);

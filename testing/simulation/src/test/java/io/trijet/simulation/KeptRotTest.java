@@ -33,7 +33,7 @@ final class KeptRotTest {
                 && !plan.keeping().isTopicSized()
                 && plan.shards() == 1
                 && plan.nodes() <= 3
-                && plan.meanCalmNanos() < 800 * RunPlan.MILLI
+                && plan.intensity().meanCalmNanos() < 800 * RunPlan.MILLI
                 && DamagedKeptFiles.isEverywhere(world, plan) == isEverywhere;
     }
 

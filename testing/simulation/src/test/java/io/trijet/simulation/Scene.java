@@ -26,7 +26,6 @@ import io.trijet.simulation.checker.ReplicaContents;
 import io.trijet.simulation.checker.RunEvidence;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.world.LinkQuality;
 import io.trijet.world.World;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -94,19 +93,9 @@ final class Scene {
                 nodes,
                 grows ? 3 : 1,
                 segmentBytes,
-                1,
-                1,
-                1,
-                64,
-                RunPlan.MILLI,
-                0,
-                RunPlan.SECOND,
-                false,
-                false,
-                false,
                 keeping,
-                LinkQuality.PERFECT,
-                LinkQuality.PERFECT,
+                new LoadPlan(1, 1, 1, 64, RunPlan.MILLI, false),
+                FaultIntensity.NONE,
                 grows ? Set.of(Fault.CHANGE_VOTERS) : Set.of());
         cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);
         client = caller("client");

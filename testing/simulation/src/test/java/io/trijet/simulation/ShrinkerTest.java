@@ -24,8 +24,8 @@ final class ShrinkerTest {
         var smallest = shrink(choice -> needsCause(choice) ? List.of("lost") : List.of());
         assertThat(plan(smallest).faults()).containsExactly(cause);
         assertThat(smallest.faultNanos()).isEqualTo(4 * RunPlan.SECOND);
-        assertThat(plan(smallest).producers()).isEqualTo(1);
-        assertThat(plan(smallest).consumers()).isEqualTo(1);
+        assertThat(plan(smallest).load().producers()).isEqualTo(1);
+        assertThat(plan(smallest).load().consumers()).isEqualTo(1);
         assertThat(Shrinker.options(smallest)).contains("--mode raft", "--fault-seconds 4");
         assertThat(progress).isNotEmpty();
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.world.LinkQuality;
 import io.trijet.world.World;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,19 +29,9 @@ final class SlowMachinesTest {
                 3,
                 3,
                 64 * 1024,
-                1,
-                1,
-                1,
-                64,
-                RunPlan.MILLI,
-                0,
-                RunPlan.SECOND,
-                false,
-                false,
-                false,
                 RetentionPlan.EVERYTHING,
-                LinkQuality.PERFECT,
-                LinkQuality.PERFECT,
+                new LoadPlan(1, 1, 1, 64, RunPlan.MILLI, false),
+                FaultIntensity.NONE,
                 Set.of());
         var cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);
         cluster.format();

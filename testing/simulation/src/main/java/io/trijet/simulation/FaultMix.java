@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.replication.FlushMode;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.world.World;
+/// Chooses the kinds of faults and workloads of a seed: draws each with its own odds, applies the options, and removes
+/// the kinds that cannot be combined.
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+final class FaultMix {
+    private static final int USUAL_PERCENT = 67;
+
+    /// The percentage of seeds that draw a kind, among those whose mode allows it, if it is not the usual one.
+    private static final Map<Fault, Integer> PERCENT = Map.ofEntries(
+            Map.entry(Fault.ADD_SHARD, 22),
+            Map.entry(Fault.BACKUP, 33),
+            Map.entry(Fault.BURST, 17),
+            Map.entry(Fault.CHANGE_VOTERS, 33),
+            Map.entry(Fault.EDIT_SETTINGS, 33),
+            Map.entry(Fault.LIGHT_LOAD, 0),
+            Map.entry(Fault.LOOPS, 33),
+            Map.entry(Fault.LOST_MAJORITY, 13),
+            Map.entry(Fault.MIRROR, 15),
+            Map.entry(Fault.OTHER_FILES, 33),
+            Map.entry(Fault.SECOND_CLUSTER, 33),
+            Map.entry(Fault.SMALL_HEAPS, 17),
+            Map.entry(Fault.UPGRADE, 33),
+            Map.entry(Fault.VERSION_5, 33),
+            Map.entry(Fault.ZONES, 33));
+
+    /// These kinds would displace or starve what `--with` asks for, so they are not drawn beside it.
+    private static final Set<Fault> DOMINANT =
+            Set.of(Fault.BURST, Fault.LOST_MAJORITY, Fault.MIRROR, Fault.SMALL_HEAPS);
+
+    /// These kinds are not drawn beside `LIGHT_LOAD`.
+    private static final Set<Fault> COSTLY = Set.of(
+            Fault.ADD_SHARD,
+            Fault.BACKUP,
+            Fault.CHANGE_VOTERS,
+            Fault.EDIT_SETTINGS,
+            Fault.SECOND_CLUSTER,
+            Fault.UPGRADE,
+            Fault.VERSION_5);
+
+    private FaultMix() {}
+
+    /// `isRetentionShort` says whether retention deletes within seconds.
+    static Set<Fault> draw(
+            World world, ReplicationMode mode, FlushMode flush, boolean isRetentionShort, RunOptions options) {
+        var chosen = EnumSet.noneOf(Fault.class);
+        for (var fault : Fault.values()) if (isDrawn(world, fault)) chosen.add(fault);
+        if (!isRetentionShort) chosen.removeIf(fault -> fault == Fault.STAY_AWAY || fault.variesRetention());
+        apply(options, chosen);
+        chosen.removeIf(fault -> !fault.fits(mode, flush));
+        removeConflicts(chosen, options.with());
+        // Most checks of version 5 clients need to know when a message is visible again.
+        if (chosen.contains(Fault.VERSION_5)
+                && world.random("clocks of version 5").nextInt(4) > 0)
+            for (var fault : List.of(Fault.CLOCK_JUMP, Fault.WRONG_CLOCK))
+                if (!options.with().contains(fault)) chosen.remove(fault);
+        return chosen;
+    }
+
+    /// Each kind has its own random generator, so adding or removing one does not shift the others.
+    private static boolean isDrawn(World world, Fault fault) {
+        return world.random("is there " + fault).nextInt(100) < PERCENT.getOrDefault(fault, USUAL_PERCENT);
+    }
+
+    private static void apply(RunOptions options, Set<Fault> chosen) {
+        if (!options.with().isEmpty()) chosen.removeAll(DOMINANT);
+        if (options.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
+        // Mirrored clusters do not grow, so they cannot reach every size.
+        if (options.nodes().isPresent()) chosen.remove(Fault.MIRROR);
+        chosen.addAll(options.with());
+        if (options.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
+        chosen.removeAll(options.without());
+    }
+
+    private static void removeConflicts(Set<Fault> chosen, Set<Fault> requested) {
+        if (chosen.contains(Fault.MIRROR)) chosen.retainAll(MirrorRun.FAULTS);
+        if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
+        if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
+        // Nodes that are added on both sides of a recovery get the same numbers, and then one side stops.
+        if (chosen.contains(Fault.LOST_MAJORITY) && !requested.contains(Fault.CHANGE_VOTERS))
+            chosen.remove(Fault.CHANGE_VOTERS);
+        if (!chosen.contains(Fault.VERSION_5)) chosen.remove(Fault.USERS);
+        // A cluster that has grown accepts a configuration with fewer members or shards.
+        if (chosen.contains(Fault.CHANGE_VOTERS) || chosen.contains(Fault.ADD_SHARD)) chosen.remove(Fault.OLD_CONFIG);
+    }
+}
