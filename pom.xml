@@ -42,6 +42,7 @@
     <module>lab/lab</module>
     <module>testing/simulation</module>
     <module>testing/fuzz</module>
+    <module>testing/coverage</module>
     <module>testing/integration</module>
   </modules>
 
@@ -79,6 +80,7 @@
     <tomcat.version>11.0.29</tomcat.version>
     <helm-java.version>0.0.21</helm-java.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <jacoco.version>0.8.16</jacoco.version>
 
     <errorprone.version>2.51.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

@@ -1,53 +1,95 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 # Runs the jobs of ./trijet test, each with a log of its own, and adds up their results. Sourced.
+#
+# A job runs once, however often its name is asked for. So a stage can name the jobs that it builds on.
 
 # Logs and results go to directory $1.
 begin_jobs() {
-  logs=$1 shared=() begun=()
-  rm -rf "$logs"
-  mkdir -p "$logs"
-  : >"$logs/results"
+  rm -rf "$1"
+  mkdir -p "$1"
+  : >"$1/results"
+  resume_jobs "$1"
 }
+
+# Continues the run in directory $1. Jobs that ended keep their results, also if they failed: nothing is retried.
+resume_jobs() {
+  logs=$1 shared=() begun=()
+  rm -f "$logs/interrupted"
+}
+
+# Call it before jobs are killed, so that they leave no result.
+interrupt_jobs() { [ -z "${logs:-}" ] || : >"$logs/interrupted"; }
 
 # job NAME COMMAND...: runs it, and prints how it went. A job that reports no tests counts as one.
-job() {
-  begun+=("$1")
-  run_job "$@"
-}
+job() { ! is_due "$1" || run_job "$@"; }
 
-# The same in the background.
-beside() {
-  begun+=("$1")
-  run_job "$@" &
-}
+# The same in the background, once a processor is free.
+share() { among "$(nproc)" "$@"; }
 
-run_job() {
-  local name=$1 log=$logs/$1.log reports=$logs/$1 began=$SECONDS code=0 passed failed skipped
-  shift
-  # In the background, so that Ctrl-C does not have to wait for it.
-  ("$@") >"$log" 2>&1 </dev/null &
-  wait $! || code=$?
-  read -r passed failed skipped < <(counts "$reports" "$log")
-  if [ "$code" != 0 ] && [ "$failed" = 0 ]; then failed=1; elif [ $((passed + failed + skipped)) = 0 ]; then passed=1; fi
-  echo "$name $passed $failed $skipped" >>"$logs/results"
-  { [ "$failed" = 0 ] || failures "$log"
-    printf '  %-6s %-26s %4d passed, %d failed, %d skipped, %d s\n' "$([ "$failed" = 0 ] && echo ok || echo FAILED)" "$name" \
-      "$passed" "$failed" "$skipped" $((SECONDS - began))
-    [ "$skipped" = 0 ] || grep -hoE '(Assumption failed: |TestAbortedException: |SKIPPED: ).*' "$log" | sort -u | sed 's/^/         /'
-  } >"$log.told"
-  cat "$log.told"
-  rm "$log.told"
-}
-
-# The same beside others: waits until a processor is free.
-share() {
-  await_fewer_than "$(nproc)"
-  beside "$@"
+# among LIMIT NAME COMMAND...: the same, once fewer than LIMIT such jobs run.
+among() {
+  is_due "$2" || return 0
+  await_fewer_than "$1"
+  run_job "${@:2}" &
   shared+=($!)
 }
 
 await_shared() { await_fewer_than 1; }
+
+# when_idle NAME COMMAND...: returns at once. The job gets only the processor time that all others leave.
+when_idle() {
+  is_due "$1" || return 0
+  { chrt --idle -p 0 "$BASHPID" 2>/dev/null || renice -n 19 -p "$BASHPID" >/dev/null
+    lock_a_processor
+    run_job "$@"
+  } &
+}
+
+# Waits for one of as many locks as there are processors, and holds it until this process ends.
+lock_a_processor() {
+  local next=0 count
+  count=$(nproc)
+  exec 5>"$logs/idle-queue" && flock 5
+  until exec 6>"$logs/idle-$((next++ % count))" && flock -w 0.5 6; do :; done
+  exec 5>&-
+}
+
+# Counts job $1 among those of this run, and succeeds unless it has begun or ended before.
+is_due() {
+  [[ " ${begun[*]} " != *" $1 "* ]] || return 1
+  begun+=("$1")
+  grep -q "^$1 " "$logs/results" || return 0
+  print_result "$1" ' (before the interruption)'
+  return 1
+}
+
+run_job() {
+  local name=$1 log=$logs/$1.log reports=$logs/$1 began=$SECONDS code=0 passed failed skipped user=0 system=0
+  shift
+  rm -rf "$reports"
+  # In the background, so that Ctrl-C does not have to wait for it.
+  { TIMEFORMAT='%0U %0S' && time { ("$@") >"$log" 2>&1 </dev/null 6>&-; }; } 2>"$log.time" &
+  wait $! || code=$?
+  [ ! -e "$logs/interrupted" ] || return 0
+  read -r user system < <(tail -n 1 "$log.time")
+  read -r passed failed skipped < <(counts "$reports" "$log")
+  if [ "$code" != 0 ] && [ "$failed" = 0 ]; then failed=1; elif [ $((passed + failed + skipped)) = 0 ]; then passed=1; fi
+  echo "$name $passed $failed $skipped $((SECONDS - began)) $((user + system))" >>"$logs/results"
+  # In one piece, because other jobs print too.
+  printf '%s\n' "$(print_result "$name")"
+  rm "$log.time"
+}
+
+# print_result NAME [REMARK]
+print_result() {
+  local log=$logs/$1.log passed failed skipped seconds cpu
+  read -r _ passed failed skipped seconds cpu < <(grep -m 1 "^$1 " "$logs/results")
+  [ "$failed" = 0 ] || failures "$log"
+  printf '  %-6s %-26s %4d passed, %d failed, %d skipped, %d s, %d s of CPU%s\n' "$([ "$failed" = 0 ] && echo ok || echo FAILED)" "$1" \
+    "$passed" "$failed" "$skipped" "$seconds" "$cpu" "${2:-}"
+  [ "$skipped" = 0 ] || grep -hoE '(Assumption failed: |TestAbortedException: |SKIPPED: ).*' "$log" | sort -u | sed 's/^/         /'
+}
 
 # Forgets a job as soon as it has ended: in a long run another process gets its number.
 await_fewer_than() {

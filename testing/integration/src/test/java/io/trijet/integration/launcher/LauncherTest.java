@@ -102,7 +102,11 @@ final class LauncherTest {
         "RulsTest, there is no module and no test class 'RulsTest'",
         "RulesTest#nosuch, no test of RulesTest begins with 'nosuch'",
         "--stage virtaul, there are lint virtual clients",
-        "--lnt, --lnt' is none of these"
+        "--lnt, --lnt' is none of these",
+        "--all --part 4/3, write I/N",
+        "--all --part, --part needs a value",
+        "RulesTest --resume, cannot be combined",
+        "--coverage --since nosuch, there is no commit 'nosuch'"
     })
     void tests_that_do_not_exist_are_a_usage_error(String asked, String said) throws Exception {
         var run = run(("./trijet test " + asked).split(" ", -1));

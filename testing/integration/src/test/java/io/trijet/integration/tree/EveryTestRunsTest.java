@@ -19,7 +19,8 @@ final class EveryTestRunsTest {
     private static final Pattern HAS_TESTS =
             Pattern.compile("(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
     private static final Pattern OTHER_TAG = Pattern.compile(
-            "@(?:[\\w.]+\\.)?Tags?\\((?<!^ {0,8}@Tag\\()|@Tag\\((?!\"(long|limit:[a-z-]+)\"\\))", Pattern.MULTILINE);
+            "@(?:[\\w.]+\\.)?Tags?\\((?<!^ {0,8}@Tag\\()|@Tag\\((?!\"(long|patient|needs:[a-z0-9.]+|limit:[a-z-]+)\"\\))",
+            Pattern.MULTILINE);
 
     private static String read(String file) {
         return SourceTree.read(SourceTree.root().resolve(file));
@@ -44,12 +45,21 @@ final class EveryTestRunsTest {
     }
 
     @Test
-    void a_tag_is_long_or_names_a_limit_and_begins_its_line() {
+    void a_tag_is_of_a_known_kind_and_begins_its_line() {
         assertThat(SourceTree.tests())
                 .filteredOn(source -> !source.path().endsWith("EveryTestRunsTest.java")
                         && OTHER_TAG.matcher(source.text()).find())
                 .extracting(SourceTree.Source::path)
                 .isEmpty();
+    }
+
+    @Test
+    void the_runner_knows_the_package_of_every_program_that_a_test_needs() {
+        var needs = Pattern.compile("@Tag\\(\"needs:(.*)\"");
+        var packages = read("testing/programs.sh");
+        assertThat(SourceTree.tests().stream()
+                        .flatMap(source -> needs.matcher(source.text()).results()))
+                .allSatisfy(tag -> assertThat(packages).contains("[" + tag.group(1) + "]="));
     }
 
     @Test
@@ -87,7 +97,7 @@ final class EveryTestRunsTest {
             assertThat(files.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)))
                     .isNotEmpty()
                     .allSatisfy(script ->
-                            assertThat(read("testing/run")).contains(" package/test/" + script.getFileName()));
+                            assertThat(read("testing/stages.sh")).contains(" package/test/" + script.getFileName()));
         }
     }
 
@@ -106,6 +116,6 @@ final class EveryTestRunsTest {
         assertThat(tests)
                 .isNotEmpty()
                 .allSatisfy(test -> assertThat(runners).contains(" " + web.relativize(test.getParent())));
-        assertThat(read("testing/run")).contains(" lab/web/test/run\n", " lab/web/test/soak/run\n");
+        assertThat(read("testing/stages.sh")).contains(" lab/web/test/run\n", " lab/web/test/soak/run\n");
     }
 }

@@ -32,6 +32,7 @@ final class SourceTreeRulesTest {
             "harness",
             "lab",
             "fuzz",
+            "coverage",
             "integration");
 
     private static final Pattern WORLD =

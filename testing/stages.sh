@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+# The stages of ./trijet test and their jobs. Sourced by testing/run.
+#
+# Work in virtual time shares the processors. Real nodes would miss their time-outs beside other work, so only jobs of
+# idle priority go on meanwhile, and only classes with the tag `patient` run beside each other.
+
+readonly short_stages=(lint virtual clients faults package browser)
+readonly long_stages=(long-virtual long-packages long-browser long-clusters)
+readonly integration=io.trijet.integration
+# The packages of `integration` that start no node.
+readonly without_nodes=("$integration.tree" "$integration.launcher")
+
+# The programs that a stage needs, besides those in the tags of long tests.
+declare -rA programs_of=([virtual]='npm promtool mkfs.ext4 strace zsh' [clients]=npm [browser]='npm chromium'
+  [long-virtual]='promtool mkfs.ext4 strace zsh' [long-packages]='bc curl faketime haproxy ip npm promtool' [long-browser]='npm chromium')
+
+stage_lint() {
+  in_part lint 4 || return 0
+  when_idle lint testing/lint/run "$jdk"
+  when_idle format format
+}
+
+stage_virtual() {
+  in_part virtual 8 || return 0
+  unit_tests
+  share web lab/web/test/run --sources
+  share seeds briefly seeds 10
+  share tree junit integration "${without_nodes[@]/#/--select-package=}" --exclude-tag long
+  share container-files package/test/run
+  await_shared
+}
+
+# One cluster with patient time-outs. Its clients mostly wait, so several classes run at once.
+stage_clients() {
+  in_part clients 2 || return 0
+  local parallel=--config=junit.jupiter.execution.parallel
+  job clients junit integration --select-package "$integration.client" --exclude-tag long "$parallel.enabled=true" \
+    "$parallel.mode.classes.default=concurrent" "$parallel.config.strategy=fixed" "$parallel.config.fixed.parallelism=5"
+}
+
+stage_faults() {
+  in_part faults 2 || return 0
+  job chaos briefly chaos --ci
+  job clusters junit integration --scan-classpath target/test-classes --exclude-tag long \
+    "${without_nodes[@]/#/--exclude-package=}" "--exclude-package=$integration.client"
+}
+
+stage_package() {
+  in_part package 2 || return 0
+  job install briefly ./trijet install --prefix "$logs/prefix"
+  job installed briefly package/test/installed "$logs/prefix"
+}
+
+stage_browser() { ! in_part browser 1 || job browser briefly lab/web/test/run --short; }
+
+# Includes the short unit tests, because it ends with the check that every method of core/ has run.
+stage_long-virtual() {
+  in_part virtual 10 || return 0
+  local module start
+  long_seeds
+  unit_tests
+  for module in $(tagged long ./*/*/src/test/java | classes | cut -d ' ' -f 1 | uniq); do
+    case $(place_of "$module") in
+      */integration) continue ;;
+      "$root"/core/* | */simulation) start=when_idle ;;
+      *) start=share ;;
+    esac
+    $start "long-$module" junit "$module" --scan-classpath target/test-classes --include-tag long
+  done
+  await_shared
+  checks_core=1
+}
+
+stage_long-clusters() {
+  local file patient=() alone=()
+  for file in $(tagged long ./testing/integration/src/test/java); do
+    if is_patient "$file"; then ! in_part "$file" 1 || patient+=("$file"); else ! in_part "$file" 2 || alone+=("$file"); fi
+  done
+  [ "$tested_build" != "$home" ] || train
+  for file in "${patient[@]}" "${alone[@]}"; do test_class "$file" "$(basename "$file" .java)" --include-tag long; done
+  await_shared
+  ! in_part long-chaos 2 || job long-chaos briefly chaos --scenario rot-new --scenario kill-all
+}
+
+stage_long-packages() {
+  in_part long-packages 20 || return 0
+  job packages ./trijet package --deb --image
+  job size package/test/size target/trijet-*.tar.gz
+  job pages package/test/pages
+  job image package/test/image target/trijet-*-image.tar
+  job rehearse package/test/rehearse target/trijet-*.tar.gz
+  job reproducible package/test/reproducible
+}
+
+stage_long-browser() {
+  in_part long-browser 20 || return 0
+  job long-browser briefly lab/web/test/run
+  job soak env MINUTES=14 lab/web/test/soak/run
+}
+
+# ---- Jobs
+
+unit_tests() {
+  local module
+  # The longest first, so that the processors are done together.
+  for module in $(modules broker server simulation tools consensus); do
+    [ "$module" = integration ] || share "$module" junit "$module" --scan-classpath target/test-classes --exclude-tag long
+  done
+}
+
+long_seeds() { when_idle long-seeds seeds "${TRIJET_SEEDS:-200}"; }
+
+# test_class FILE JOB OPTION...: runs the class in a process of its own, so that nothing of it is left beside the next.
+test_class() {
+  local module class start=(job)
+  read -r module class < <(classes <<<"$1")
+  if is_patient "$1"; then start=(among $(($(nproc) + 1))); else await_shared; fi
+  "${start[@]}" "$2" junit "$module" --select-class "$class" "${@:3}"
+}
+
+# junit MODULE OPTION...: runs its tests with JUnit's launcher, in the module's directory.
+junit() {
+  local source=tests
+  [ "$1" != integration ] || source=nodes
+  cd "$(place_of "$1")" || return
+  # shellcheck disable=SC2086 # several options
+  exec "$jdk/bin/java" -ea -XX:+UseSerialGC $short_lived --enable-native-access=ALL-UNNAMED \
+    --sun-misc-unsafe-memory-access=allow "-Dtrijet.build=$tested_build" "@$logs/$source.args" \
+    -cp "target/test-classes:target/classes:$(<target/test-class-path)" org.junit.platform.console.ConsoleLauncher execute \
+    --disable-banner --disable-ansi-colors --details=testfeed --fail-if-no-tests --reports-dir "$reports" "${@:2}"
+}
+
+seeds() { JDK_JAVA_OPTIONS="${JDK_JAVA_OPTIONS:-} \"@$logs/seeds.args\"" exec ./trijet sim --seeds "$1"; }
+
+chaos() {
+  [ "$tested_build" != "$home" ] || exec ./trijet chaos "$@"
+  exec "$jdk/bin/java" "@$tested_build/harness.args" io.trijet.harness.Main chaos "$@"
+}
+
+# briefly COMMAND...: for JVMs that end before the optimizing compiler pays off.
+briefly() { export JDK_JAVA_OPTIONS=$short_lived && "$@"; }
+
+format() { JAVA_HOME=$jdk mvn -B -ntp -q -Dstyle.color=never spotless:check; }
+
+# ---- What there is to run
+
+# The modules that have tests, these first.
+modules() {
+  { printf '%s\n' "$@"
+    printf '%s\n' ./*/*/src/test/java | cut -d / -f 3
+  } | awk '!seen[$0]++'
+}
+
+# Prints module and class for each source file that is named on standard input.
+classes() { sed -E 's|^\./[^/]+/([^/]+)/src/test/java/(.*)\.java$|\1 \2|; s|/|.|g' | sort; }
+
+# tagged TAG DIRECTORY...: the files of the test classes that use this tag, in the same order on every machine.
+tagged() { grep -rlE --include='*Test.java' "^ *@Tag\(\"$1\"\)" "${@:2}" | LC_ALL=C sort; }
+
+is_patient() { grep -q '^@Tag("patient")' "$1"; }
