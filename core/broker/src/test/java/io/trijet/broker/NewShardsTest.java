@@ -15,6 +15,8 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.AddedShard.Stage;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +34,11 @@ import org.junit.jupiter.api.Test;
 final class NewShardsTest {
     private static final String NEW = "broker-d";
 
-    private final TestCluster cluster = new TestCluster(
-            ReplicationMode.RAFT, 3, List.of("broker-a", "broker-b", "broker-c"), UnaryOperator.identity());
+    private TestCluster cluster = clusterWith(UnaryOperator.identity());
+
+    private static TestCluster clusterWith(UnaryOperator<NodeConfig.Settings> settings) {
+        return new TestCluster(ReplicationMode.RAFT, 3, List.of("broker-a", "broker-b", "broker-c"), settings);
+    }
 
     @BeforeEach
     void start() {
@@ -130,6 +135,20 @@ final class NewShardsTest {
         for (var node : cluster.nodes)
             assertThat(node.shard(3).queues())
                     .anySatisfy(queue -> assertThat(queue.maxOffset()).isOne());
+    }
+
+    @Test
+    void producers_get_it_after_two_route_refreshes() {
+        cluster = clusterWith(
+                settings -> settings.with(settings.limits().with(Limit.ROUTE_REFRESH, Duration.ofSeconds(3))));
+        start();
+        assertThat(rejection(NEW)).isEmpty();
+        cluster.until(() -> has(0, Stage.READABLE));
+
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(permissions(0, "plain")).containsEntry(NEW, 4);
+        cluster.pass(Duration.ofSeconds(4));
+        assertThat(permissions(0, "plain")).containsEntry(NEW, 6);
     }
 
     @Test

@@ -238,6 +238,8 @@ public final class Keys {
                             + " if the replication factor is below the number of nodes; 0s: never",
                     Units::duration)
             .live();
+    public static final Key<Duration> ROUTE_REFRESH =
+            key("route-refresh", "30s", "clients' longest route polling or rebalancing interval", Units::duration);
     public static final Key<Boolean> AUTO_CREATE_TOPICS = key(
                     "auto-create-topics", "true", "create topics on first send", BooleanWords::parse)
             .alias("autoCreateTopicEnable")

@@ -56,6 +56,7 @@ final class LimitKeys {
         var limits = BrokerLimits.defaults()
                 .with(Limit.SLAVE_TIMEOUT, values.get(Keys.SLAVE_TIMEOUT))
                 .with(Limit.MAX_SEND_WAIT, orNever(values.get(Keys.MAX_SEND_WAIT)))
+                .with(Limit.ROUTE_REFRESH, values.get(Keys.ROUTE_REFRESH))
                 .with(Limit.ARCHIVE_GRACE, values.get(ArchiveKeys.GRACE))
                 .with(Limit.REPAIR_AFTER, orNever(values.get(Keys.REPAIR_AFTER)))
                 .with(Limit.BALANCE_AFTER, orNever(values.get(Keys.BALANCE_AFTER)))

@@ -9,12 +9,12 @@ import io.trijet.replication.detector.FailureDetector;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.AddedShard.Stage;
+import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,11 +26,10 @@ import org.slf4j.LoggerFactory;
 /// Opens shards that were added to the cluster: to consumers once every node has them, and to producers once consumers
 /// have had time to discover them. Owned by the first shard's lane; its leader decides.
 ///
-/// Consumers refresh routes every 30 s and rebalance every 20 s; without the wait, a new queue's first messages would
-/// be delayed by that long.
+/// A consumer must refresh its routes and then rebalance, and each takes up to `Limit.ROUTE_REFRESH`. Without the wait,
+/// a new queue's first messages would be delayed by that long.
 public final class NewShards implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(NewShards.class);
-    private static final long CONSUMERS_FIRST_NANOS = Duration.ofSeconds(60).toNanos();
 
     private final ShardContext context;
     private final ClusterMembers members;
@@ -70,7 +69,8 @@ public final class NewShards implements Feature {
         waiting = readable;
         if (isAsked || !leads.getAsBoolean()) return;
         var coming = list.shards(Stage.COMING);
-        if (!readable.isEmpty() && now - waitingSinceNanos >= CONSUMERS_FIRST_NANOS)
+        long consumersFirstNanos = 2 * context.config().limits().get(Limit.ROUTE_REFRESH);
+        if (!readable.isEmpty() && now - waitingSinceNanos >= consumersFirstNanos)
             change(list.with(Stage.READABLE, Stage.OPEN));
         else if (!coming.isEmpty() && coming.stream().allMatch(this::isEverywhere)) open(list, coming);
     }

@@ -73,6 +73,8 @@ public enum Limit {
     BALANCE_AFTER(Duration.ofMinutes(10), Duration.ofDays(3650)),
     /// When a cluster has had too few broker names for its nodes for so long, it gets more.
     ADD_BROKER_NAMES_AFTER(Duration.ofSeconds(30), Duration.ofDays(3650)),
+    /// The longest interval at which a client refreshes its routes or rebalances its queues.
+    ROUTE_REFRESH(Duration.ofSeconds(30), Duration.ofHours(1)),
     /// For how long an object stays in the archive after the cluster has stopped needing it: backups still do.
     ARCHIVE_GRACE(Duration.ofDays(7), Duration.ofDays(3650)),
     /// How long a route request waits for an election.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.RecordingProducer;
 import io.trijet.harness.workload.SendingApplication;
+import io.trijet.integration.cluster.RouteRefresh;
 import io.trijet.integration.cluster.TestCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,6 +41,7 @@ public final class Clients implements AutoCloseable {
     private final @Nullable RPCHook user;
 
     private final boolean useTls;
+    private RouteRefresh refresh = RouteRefresh.QUICK;
     private OptionalInt pollNameServerMillis = OptionalInt.empty();
     private final Deque<Runnable> shutdowns = new ArrayDeque<>();
 
@@ -63,7 +65,17 @@ public final class Clients implements AutoCloseable {
         return new Clients(namesrv, user, true);
     }
 
-    /// Clients that are made from now on ask for routes so often, in place of every 30 s.
+    /// Sets the intervals of the clients that are created from now on.
+    public Clients refreshing(RouteRefresh other) {
+        refresh = other;
+        return this;
+    }
+
+    public RouteRefresh refresh() {
+        return refresh;
+    }
+
+    /// Overrides only the route polling interval, for the clients that are created from now on.
     public Clients pollingEvery(int millis) {
         pollNameServerMillis = OptionalInt.of(millis);
         return this;
@@ -182,6 +194,7 @@ public final class Clients implements AutoCloseable {
     private void prepare(ClientConfig client, String instance) {
         client.setNamesrvAddr(namesrv);
         client.setUseTLS(useTls);
+        refresh.applyTo(client);
         pollNameServerMillis.ifPresent(client::setPollNameServerInterval);
         client.setMqClientApiTimeout(PATIENCE_MILLIS);
         client.setInstanceName(unique(instance));

@@ -26,6 +26,7 @@ public final class ClusterSetup {
     private NodeCommand command = Programs.node();
     private List<String> hosts = List.of();
     private PeerAddresses ways = PeerAddresses.direct();
+    private RouteRefresh refresh = RouteRefresh.QUICK;
     private boolean hasSparePorts;
 
     ClusterSetup(ClusterMode mode, int nodes) {
@@ -81,12 +82,20 @@ public final class ClusterSetup {
         return this;
     }
 
+    /// Sets the interval that the nodes, and the clients and commands of the `TestCluster`, assume.
+    public ClusterSetup refreshing(RouteRefresh other) {
+        refresh = other;
+        return this;
+    }
+
     /// Formats the nodes, and starts none.
     public TestCluster format() throws Exception {
+        // The key matters only for new broker names, and released versions do not know it.
+        if (hasSparePorts && refresh != RouteRefresh.DEFAULT) settings.putIfAbsent("route-refresh", refresh.text());
         var options = new TemporaryCluster.Options(shape, directory, ways, settings, hosts);
         var spare =
                 hasSparePorts ? Optional.of(PortPlan.startingAt(TestCluster.freeBlock())) : Optional.<PortPlan>empty();
-        return new TestCluster(TemporaryCluster.formatted(options, command), spare);
+        return new TestCluster(TemporaryCluster.formatted(options, command), spare, refresh);
     }
 
     /// Returns when everyone is in sync, and each broker name is with its preferred leader.

@@ -21,6 +21,7 @@ import io.trijet.harness.evidence.VerificationResult;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.protocol.Permission;
+import io.trijet.tools.Main;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cluster.RollingRestart;
 import io.trijet.tools.exit.Failure;
@@ -38,6 +39,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -46,23 +48,30 @@ import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 
 /// A `TemporaryCluster` as tests use it: nodes by their names, waits that fail the test, and the proof in the end.
-/// Its nodes' logs are kept in `target/node-logs`, by test and time.
+/// Its nodes' logs are kept in `target/node-logs`, by test, time and port.
 public final class TestCluster implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("MMdd-HHmmss.SSS", Locale.ROOT);
+    private static final Pattern LINGERING = Pattern.compile("node (drain|remove|replace)\\b.*");
     private static final Queue<PortBlock> CLAIMED = new ConcurrentLinkedQueue<>();
 
     private final TemporaryCluster cluster;
     private final Optional<PortPlan> spare;
+    private final RouteRefresh refresh;
 
-    TestCluster(TemporaryCluster cluster, Optional<PortPlan> spare) throws IOException {
+    TestCluster(TemporaryCluster cluster, Optional<PortPlan> spare, RouteRefresh refresh) throws IOException {
         this.cluster = cluster;
         this.spare = spare;
+        this.refresh = refresh;
+        var time = TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
+        // No two clusters have the same port at the same time.
         cluster.keepLogsIn(Path.of(
-                "target", "node-logs", callingTest() + "-" + TIME.format(LocalDateTime.now(ZoneId.systemDefault()))));
+                "target",
+                "node-logs",
+                callingTest() + "-" + time + "-" + node("n0").shards().getFirst()));
         if (spare.isPresent()) for (var node : plan().nodes()) writeGroupPorts(node);
     }
 
@@ -104,14 +113,28 @@ public final class TestCluster implements AutoCloseable {
     public SendingApplication send(String topic, SendingApplication.Pace pace, NodePlan... nodes)
             throws MQClientException {
         var known = Stream.of(nodes).map(NodePlan::namesrvAddress).collect(Collectors.joining(";"));
-        return new Clients(known.isEmpty() ? namesrv() : known).send(topic, pace);
+        return new Clients(known.isEmpty() ? namesrv() : known)
+                .refreshing(refresh)
+                .send(topic, pace);
     }
 
     /// Runs `trijet ARGUMENTS` for this cluster. Returns the exit code, a space, and the output.
     public String trijet(String... arguments) throws IOException, InterruptedException {
-        var line = new ArrayList<>(Programs.line("tools", arguments));
+        return Programs.run(Programs.line("tools", completed(arguments)));
+    }
+
+    /// Like `trijet`, but in this process, which saves the start of a JVM. The command must not read standard input.
+    public String trijetHere(String... arguments) {
+        return Programs.runHere(Main.class, completed(arguments)).replaceFirst("\n", " ");
+    }
+
+    private String[] completed(String... arguments) {
+        var line = new ArrayList<>(List.of(arguments));
+        boolean lingers = LINGERING.matcher(String.join(" ", line)).matches();
+        if (lingers && refresh != RouteRefresh.DEFAULT && !line.contains("--linger"))
+            line.addAll(List.of("--linger", refresh.linger().toSeconds() + "s"));
         line.addAll(List.of("--node-urls", plan().nodeUrls()));
-        return Programs.run(line);
+        return line.toArray(String[]::new);
     }
 
     /// A node as `trijet node add` wants it.

@@ -163,7 +163,7 @@ public final class Application implements AutoCloseable {
         var before = new AtomicLong(-1);
         Awaitility.await("no more messages to " + brokers)
                 .atMost(PATIENCE)
-                .during(Duration.ofSeconds(35))
+                .during(clients.refresh().linger())
                 .until(() -> {
                     long now = brokers.stream().mapToLong(this::sentTo).sum();
                     return before.getAndSet(now) == now;
