@@ -61,6 +61,10 @@ final class Parser {
         return condition(next.at(), either());
     }
 
+    int tokenCount() {
+        return tokens.count();
+    }
+
     /// Number of references to properties.
     int propertyUses() {
         return propertyUses;

@@ -18,6 +18,10 @@ public final class SqlFilter {
     /// Parentheses, signs, `NOT`s and chained comparisons within each other.
     public static final int MAX_LEVELS = 100;
 
+    private static final int FIXED_BYTES = 256;
+    /// The average of an operand, which is a node with a string, and an operator.
+    private static final int TOKEN_BYTES = 48;
+
     /// Result of parsing a filter.
     public sealed interface Parsed {
         record Good(SqlFilter filter) implements Parsed {}
@@ -28,12 +32,12 @@ public final class SqlFilter {
 
     private final Expression expression;
     private final int propertyUses;
-    private final int characters;
+    private final int roughBytes;
 
-    private SqlFilter(Expression expression, int propertyUses, int characters) {
+    private SqlFilter(Expression expression, int propertyUses, int roughBytes) {
         this.expression = expression;
         this.propertyUses = propertyUses;
-        this.characters = characters;
+        this.roughBytes = roughBytes;
     }
 
     /// The filter of a subscription that is not by tags.
@@ -51,7 +55,9 @@ public final class SqlFilter {
         }
         try {
             var parser = new Parser(text);
-            return new Parsed.Good(new SqlFilter(parser.parse(), parser.propertyUses(), text.length()));
+            var expression = parser.parse();
+            int roughBytes = FIXED_BYTES + TOKEN_BYTES * parser.tokenCount() + 2 * text.length();
+            return new Parsed.Good(new SqlFilter(expression, parser.propertyUses(), roughBytes));
         } catch (BadExpressionException e) {
             return new Parsed.Bad(String.valueOf(e.getMessage()));
         }
@@ -71,6 +77,6 @@ public final class SqlFilter {
 
     /// Approximate memory use.
     public int roughBytes() {
-        return 256 + 32 * characters;
+        return roughBytes;
     }
 }

@@ -83,12 +83,19 @@ final class Tokens {
 
     private final String source;
     private int at;
+    private int count;
 
     Tokens(String source) {
         this.source = source;
     }
 
+    /// Returns the number of tokens read so far.
+    int count() {
+        return count;
+    }
+
     Token next() throws BadExpressionException {
+        count++;
         skipBlanks();
         int from = at;
         if (from == source.length()) return new Token(Kind.END, "", from);

@@ -106,4 +106,13 @@ final class SqlFilterTest {
             case Parsed.Bad(var why) -> why;
         };
     }
+
+    @Test
+    void a_long_literal_is_charged_as_text_and_not_as_a_tree() {
+        var literal = (SqlFilter.Parsed.Good) SqlFilter.parse("a = '" + "x".repeat(4_000) + "'");
+        var tree = (SqlFilter.Parsed.Good) SqlFilter.parse("a=b OR ".repeat(570) + "a=b");
+
+        assertThat(literal.filter().roughBytes()).isBetween(8_000, 9_000);
+        assertThat(tree.filter().roughBytes()).isGreaterThan(100_000);
+    }
 }

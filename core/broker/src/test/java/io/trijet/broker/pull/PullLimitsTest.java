@@ -106,7 +106,7 @@ final class PullLimitsTest {
         node.start();
         world.settle();
         var large = Fields.builder()
-                .addAll(pull("g", "T", 0, 0, 6, 15_000, "a = '" + "x".repeat(16_000) + "'", 1))
+                .addAll(pull("g", "T", 0, 0, 6, 15_000, "a=b OR ".repeat(2_300) + "a=b", 1))
                 .add("expressionType", "SQL92")
                 .build();
         for (int i = 0; i < 250; i++) world.post(node, consumer, RequestCode.PULL_MESSAGE, large);
