@@ -36,7 +36,8 @@ record LosingNetwork(Network network, Loss loss) implements Network {
                 usual.randomness(),
                 usual.meter(),
                 usual.objects(),
-                usual.memory());
+                usual.memory(),
+                usual.tuning());
     }
 
     @Override

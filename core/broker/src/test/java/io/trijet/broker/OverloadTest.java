@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.Frame;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.overload.InFlightLimit;
@@ -25,7 +26,7 @@ final class OverloadTest {
     private FloodingClient connect(int number) {
         cluster.nodes.forEach(node -> node.machine.disk().fsyncTakes(FSYNC_NANOS, FSYNC_NANOS));
         var environment = cluster.node(number).machine.environment();
-        var limit = new InFlightLimit(environment.clock(), environment.memory());
+        var limit = new InFlightLimit(environment.clock(), environment.memory(), Tuning.STANDARD);
         return new FloodingClient(cluster.node(number), TestCluster.SHARD, Optional.of(limit.newWindow()));
     }
 

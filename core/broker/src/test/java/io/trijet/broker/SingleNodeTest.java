@@ -421,7 +421,7 @@ class SingleNodeTest {
 
         var numbers = new ArrayList<Integer>();
         // The headers take the place of one.
-        int fitting = RequestProcessor.MAX_HANDED_OVER_BYTES / body.length() - 1;
+        int fitting = RequestProcessor.MAX_HANDED_OVER_BYTES.standard() / body.length() - 1;
         for (int i = 0; i <= fitting; i++) numbers.add(client.sendMessage("T", 0, body, MessageProperties.NONE));
         assertThat(client.sendMessage("T", "small").code()).isZero();
         var codes = numbers.stream().map(number -> client.await(number).code()).toList();

@@ -17,8 +17,9 @@ public record Environment(
         RandomGenerator randomness,
         Meter meter,
         Optional<ObjectStorage> objects,
-        MemoryBudget memory) {
-    /// Without object storage, and with the budget of the default heap.
+        MemoryBudget memory,
+        Tuning tuning) {
+    /// Without object storage, and with the budget of the default heap and the standard tuning.
     public Environment(
             Clock clock,
             Function<String, Lane> lanes,
@@ -26,6 +27,15 @@ public record Environment(
             Network network,
             RandomGenerator randomness,
             Meter meter) {
-        this(clock, lanes, disk, network, randomness, meter, Optional.empty(), MemoryBudget.standard());
+        this(
+                clock,
+                lanes,
+                disk,
+                network,
+                randomness,
+                meter,
+                Optional.empty(),
+                MemoryBudget.standard(),
+                Tuning.STANDARD);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -8,7 +10,7 @@ import java.util.TreeMap;
 /// A cache of the offsets of this mirror's copies in a destination queue, so that they need not be read back. Any entry
 /// may be evicted.
 final class CopyIndex {
-    static final int MAX_RUNS = 1_000;
+    static final Tunable MAX_RUNS = new Tunable("CopyIndex.MAX_RUNS", 1_000, 1);
 
     /// The messages from `begin` up to `end` are copies of consecutive originals, the first of which has `mark`.
     record Run(long begin, long end, CopyMark mark) {
@@ -18,6 +20,11 @@ final class CopyIndex {
     }
 
     private final TreeMap<Long, Run> runs = new TreeMap<>();
+    private final int maxRuns;
+
+    CopyIndex(Tuning tuning) {
+        maxRuns = tuning.get(MAX_RUNS);
+    }
 
     void add(long offset, CopyMark mark) {
         var there = at(offset);
@@ -27,7 +34,7 @@ final class CopyIndex {
         var before = at(offset - 1).filter(run -> run.at(offset).equals(mark));
         var run = before.orElse(new Run(offset, offset, mark));
         runs.put(run.begin, new Run(run.begin, offset + 1, run.mark));
-        if (runs.size() > MAX_RUNS) runs.pollFirstEntry();
+        if (runs.size() > maxRuns) runs.pollFirstEntry();
     }
 
     Optional<Run> at(long offset) {

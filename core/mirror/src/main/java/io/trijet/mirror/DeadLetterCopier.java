@@ -3,6 +3,8 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.MessageQueue;
@@ -25,12 +27,12 @@ import java.util.stream.IntStream;
 /// read and redriven. One instance makes one pass.
 ///
 /// Progress is an offset on the old broker, committed only after the messages before it were acknowledged. So a pass
-/// can be repeated, and one that is interrupted leaves at most `PAGE` messages to be copied twice.
+/// can be repeated, and one that is interrupted leaves at most `PAGE_MESSAGES` messages to be copied twice.
 public final class DeadLetterCopier {
     /// Its offsets are the progress. Brokers create a group with this prefix whatever their settings.
     public static final String GROUP = "CID_RMQ_SYS_TRIJET_TAKEOVER";
 
-    private static final int PAGE = 32;
+    private static final Tunable PAGE_MESSAGES = new Tunable("DeadLetterCopier.PAGE_MESSAGES", 32, 1);
     /// With these properties a copy would wait for its delivery time or its transaction again, or be rejected.
     private static final List<String> OVER = List.of(
             PropertyNames.DELAY_LEVEL,
@@ -49,14 +51,21 @@ public final class DeadLetterCopier {
     private final MirrorTimer timer;
     private final Consumer<String> notes;
     private final SortedMap<String, Long> copied = new TreeMap<>();
+    private final Tuning tuning;
     /// The new cluster's topics when the pass began, by name and broker name.
     private final Map<String, Map<String, TopicConfig>> existing = new TreeMap<>();
 
     /// The name servers of `old` may also list the broker names of `own`, which are `ours`.
     public DeadLetterCopier(
-            MirrorSite old, MirrorSite own, Set<String> ours, MirrorTimer timer, Consumer<String> notes) {
-        this.old = new SiteQueues(SiteCalls.toAllBut(ours, old), GROUP, new SharedPages());
-        this.own = new SiteQueues(new SiteCalls(own), GROUP, new SharedPages());
+            MirrorSite old,
+            MirrorSite own,
+            Set<String> ours,
+            MirrorTimer timer,
+            Consumer<String> notes,
+            Tuning tuning) {
+        this.tuning = tuning;
+        this.old = new SiteQueues(SiteCalls.toAllBut(ours, old), GROUP, new SharedPages(tuning), tuning);
+        this.own = new SiteQueues(new SiteCalls(own), GROUP, new SharedPages(tuning), tuning);
         this.timer = timer;
         this.notes = notes;
     }
@@ -124,7 +133,7 @@ public final class DeadLetterCopier {
     }
 
     private CompletableFuture<SiteQueues.Pulled> page(MessageQueue queue, long offset) {
-        return old.read(queue, offset, PAGE).thenApply(page -> {
+        return old.read(queue, offset, tuning.get(PAGE_MESSAGES)).thenApply(page -> {
             if (page.nextOffset() > offset) return page;
             throw new SiteException(
                     SiteException.Kind.BUSY,

@@ -3,6 +3,8 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.name.Names;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 /// the two clusters.
 public final class Mirror {
     /// So many queues hold messages at a time, each about 1 MiB.
-    private static final int QUEUES_AT_ONCE = 64;
+    private static final Tunable QUEUES_AT_ONCE = new Tunable("Mirror.QUEUES_AT_ONCE", 64, 1);
     private static final int INTERVALS_BETWEEN_LOOKS = 3;
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -56,7 +58,13 @@ public final class Mirror {
     private final ConcurrencyLimiter looking = new ConcurrencyLimiter(1);
     private final ConcurrencyLimiter translating = new ConcurrencyLimiter(1);
 
-    public Mirror(Options options, MirrorSite source, MirrorSite destination, MirrorTimer timer, Listener listener) {
+    public Mirror(
+            Options options,
+            MirrorSite source,
+            MirrorSite destination,
+            MirrorTimer timer,
+            Listener listener,
+            Tuning tuning) {
         this.options = options;
         this.timer = timer;
         this.listener = listener;
@@ -64,12 +72,13 @@ public final class Mirror {
         var group = Names.MIRROR_GROUP_PREFIX + options.name;
         var parts = new MirrorParts(
                 options.name,
-                new SiteQueues(new SiteCalls(source), group, new SharedPages()),
-                new SiteQueues(new SiteCalls(destination), group + "-target", new SharedPages()),
+                new SiteQueues(new SiteCalls(source), group, new SharedPages(tuning), tuning),
+                new SiteQueues(new SiteCalls(destination), group + "-target", new SharedPages(tuning), tuning),
                 timer,
-                listener::note);
+                listener::note,
+                tuning);
         var shared = new QueueCopier.Shared(
-                parts, new ConcurrencyLimiter(QUEUES_AT_ONCE), new Throttle(options.bytesPerSecond, timer));
+                parts, new ConcurrencyLimiter(tuning.get(QUEUES_AT_ONCE)), new Throttle(options.bytesPerSecond, timer));
         watch = new TopicPairing(shared, NamePattern.of(options.topics), copier -> supervise(copier.run()));
         progress = new ProgressCopier(parts, NamePattern.of(options.groups));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicConfig;
 import java.util.ArrayList;
@@ -18,11 +19,13 @@ final class MirroredTopic {
     private final String name;
     private final SortedMap<MessageQueue, QueueCopier> copiers = new TreeMap<>();
     private final Map<MessageQueue, CopyIndex> indexes = new HashMap<>();
+    private final Tuning tuning;
     private SortedMap<String, Integer> source = new TreeMap<>();
     private SortedMap<String, Integer> destination = new TreeMap<>();
     private QueuePairs pairs = QueuePairs.NONE;
 
-    MirroredTopic(String name) {
+    MirroredTopic(String name, Tuning tuning) {
+        this.tuning = tuning;
         this.name = name;
     }
 
@@ -96,7 +99,7 @@ final class MirroredTopic {
     }
 
     CopyIndex index(MessageQueue target) {
-        return indexes.computeIfAbsent(target, _ -> new CopyIndex());
+        return indexes.computeIfAbsent(target, _ -> new CopyIndex(tuning));
     }
 
     SortedMap<MessageQueue, QueueCopier> copiers() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.name.Names;
 import java.util.HashMap;
@@ -11,18 +12,20 @@ import java.util.stream.Collectors;
 
 /// Copies the offsets of all selected consumer groups, one round at a time.
 final class ProgressCopier {
-    private static final int GROUPS_AT_ONCE = 8;
-    private static final int QUEUES_AT_ONCE = 32;
+    private static final Tunable GROUPS_AT_ONCE = new Tunable("ProgressCopier.GROUPS_AT_ONCE", 8, 1);
+    private static final Tunable QUEUES_AT_ONCE = new Tunable("ProgressCopier.QUEUES_AT_ONCE", 32, 1);
 
     private final MirrorParts parts;
     private final NamePattern wanted;
     private final Map<String, OffsetTranslator> groups = new HashMap<>();
-    private final ConcurrencyLimiter groupTurns = new ConcurrencyLimiter(GROUPS_AT_ONCE);
-    private final ConcurrencyLimiter queueTurns = new ConcurrencyLimiter(QUEUES_AT_ONCE);
+    private final ConcurrencyLimiter groupTurns;
+    private final ConcurrencyLimiter queueTurns;
 
     ProgressCopier(MirrorParts parts, NamePattern wanted) {
         this.parts = parts;
         this.wanted = wanted;
+        groupTurns = new ConcurrencyLimiter(parts.tuning().get(GROUPS_AT_ONCE));
+        queueTurns = new ConcurrencyLimiter(parts.tuning().get(QUEUES_AT_ONCE));
     }
 
     /// A group whose request is rejected does not block the others, but fails the round at its end. `isLast`: this

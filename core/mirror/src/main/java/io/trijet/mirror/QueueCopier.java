@@ -3,6 +3,7 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.message.StoredMessage;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class QueueCopier {
     /// A broker may answer at once where it should wait.
     private static final long RESTS_AFTER_NOTHING_NANOS = Duration.ofMillis(100).toNanos();
     private static final long COMMITS_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int MAX_AT_ONCE = 8_192;
+    private static final Tunable MAX_AT_ONCE = new Tunable("QueueCopier.MAX_AT_ONCE", 8_192, 4);
 
     /// What all copiers of a mirror share.
     record Shared(MirrorParts parts, ConcurrencyLimiter turns, Throttle throttle) {}
@@ -37,7 +38,7 @@ final class QueueCopier {
     private long nextOffset = -1;
     private boolean isSure;
     private long seenEnd;
-    private int maxAtOnce = MAX_AT_ONCE;
+    private int maxAtOnce;
     private long copiedCount;
     private long copiedBytes;
     private long goneCount;
@@ -58,6 +59,7 @@ final class QueueCopier {
         resume = new ResumePoint(parts, from, to);
         backlog = new Backlog(parts, from);
         committedNanos = parts.timer().nanos();
+        maxAtOnce = parts.tuning().get(MAX_AT_ONCE);
     }
 
     /// Until `stop`.
@@ -171,7 +173,8 @@ final class QueueCopier {
                     throw failure;
                 })
                 .thenAccept(offset -> {
-                    maxAtOnce = Math.min(MAX_AT_ONCE, count == maxAtOnce ? count + 1 + count / 2 : maxAtOnce);
+                    maxAtOnce = Math.min(
+                            parts.tuning().get(MAX_AT_ONCE), count == maxAtOnce ? count + 1 + count / 2 : maxAtOnce);
                     sent(batch, offset);
                 });
     }

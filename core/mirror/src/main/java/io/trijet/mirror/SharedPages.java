@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.MessageQueue;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +13,7 @@ import java.util.function.LongFunction;
 ///
 /// A scan gets only pages that were requested after it began, so it sees nothing older than if it had read them itself.
 final class SharedPages {
-    static final int MAX_PAGES = 128;
+    static final Tunable MAX_PAGES = new Tunable("SharedPages.MAX_PAGES", 128, 1);
 
     private record Read(MessageQueue queue, long offset, long number, CompletableFuture<QueueScan.Page> page) {
         boolean has(long wanted) {
@@ -24,7 +26,12 @@ final class SharedPages {
     }
 
     private final ArrayDeque<Read> newestFirst = new ArrayDeque<>();
+    private final int maxPages;
     private long readCount;
+
+    SharedPages(Tuning tuning) {
+        maxPages = tuning.get(MAX_PAGES);
+    }
 
     QueueScan scan(MessageQueue queue, LongFunction<CompletableFuture<QueueScan.Page>> reader) {
         long since = readCount;
@@ -33,7 +40,7 @@ final class SharedPages {
                 if (read.number >= since && read.queue.equals(queue) && read.has(offset)) return read.page;
             var read = new Read(queue, offset, readCount++, reader.apply(offset));
             newestFirst.addFirst(read);
-            if (newestFirst.size() > MAX_PAGES) newestFirst.removeLast();
+            if (newestFirst.size() > maxPages) newestFirst.removeLast();
             return read.page;
         });
     }

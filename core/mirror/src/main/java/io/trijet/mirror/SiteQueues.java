@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
@@ -23,9 +25,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// Requests for the queues of one cluster. It reads as consumer group `reader`.
-record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
+record SiteQueues(SiteCalls calls, String reader, SharedPages pages, Tuning tuning) {
     /// Brokers return fewer by default.
-    private static final int MAX_MESSAGES = 1_000;
+    private static final Tunable MAX_MESSAGES = new Tunable("SiteQueues.MAX_MESSAGES", 1_000, 4);
     private static final long WAIT_MILLIS = 15_000;
     private static final long PULL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     /// A send has time for a link of 50 KB/s.
@@ -41,7 +43,7 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
     record Extent(long begin, long end) {}
 
     CompletableFuture<Pulled> read(MessageQueue queue, long offset) {
-        return pull(queue, offset, MAX_MESSAGES, 0);
+        return pull(queue, offset, tuning.get(MAX_MESSAGES), 0);
     }
 
     CompletableFuture<Pulled> read(MessageQueue queue, long offset, int maxCount) {
@@ -50,7 +52,7 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
 
     /// Waits some seconds if there is nothing from there on yet.
     CompletableFuture<Pulled> await(MessageQueue queue, long offset) {
-        return pull(queue, offset, MAX_MESSAGES, WAIT_MILLIS);
+        return pull(queue, offset, tuning.get(MAX_MESSAGES), WAIT_MILLIS);
     }
 
     private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int max, long waitMillis) {

@@ -48,7 +48,7 @@ final class TopicPairing {
                                     || MirroredTopic.counts(topic.getValue()).isEmpty());
                     forgetAllBut(all.keySet());
                     all.forEach((name, byBroker) ->
-                            topics.computeIfAbsent(name, MirroredTopic::new).atSource(MirroredTopic.counts(byBroker)));
+                            topics.computeIfAbsent(name, this::newTopic).atSource(MirroredTopic.counts(byBroker)));
                     var configs = all.values().stream()
                             .map(byBroker -> byBroker.firstEntry().getValue())
                             .toList();
@@ -101,5 +101,9 @@ final class TopicPairing {
                             + " the queues differently, which reorders messages within a queue");
         isRejectionReported = true;
         return completedFuture(false);
+    }
+
+    private MirroredTopic newTopic(String name) {
+        return new MirroredTopic(name, shared.parts().tuning());
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.mirror.QueueScan.Entry;
 import io.trijet.mirror.QueueScan.Page;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class ProgressSearchTest {
     private final List<Entry> queue = new ArrayList<>();
     private final List<Entry> consumedAtSource = new ArrayList<>();
     private final int[] counts = new int[2];
-    private final CopyIndex copies = new CopyIndex();
+    private final CopyIndex copies = new CopyIndex(Tuning.STANDARD);
     private final ConsumedCopies consumed =
             new ConsumedCopies(mark -> mark.brokerName().equals("destination"));
     private long readCount;
@@ -144,9 +145,9 @@ final class ProgressSearchTest {
 
     @Test
     void what_the_index_has_forgotten_is_read() throws Exception {
-        fill("ab".repeat(CopyIndex.MAX_RUNS));
+        fill("ab".repeat(CopyIndex.MAX_RUNS.standard()));
         for (var entry : queue) copies.add(entry.offset(), entry.mark().orElseThrow());
-        assertThat(copies.at(CopyIndex.MAX_RUNS - 1)).isEmpty();
+        assertThat(copies.at(CopyIndex.MAX_RUNS.standard() - 1)).isEmpty();
         assertThat(nextOffset(0, 900, 700)).isEqualTo(1_401);
     }
 }

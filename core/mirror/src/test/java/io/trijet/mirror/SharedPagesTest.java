@@ -3,6 +3,7 @@ package io.trijet.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.MessageQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ class SharedPagesTest {
     private static final MessageQueue QUEUE = new MessageQueue("orders", "broker-a", 0);
     private static final int PAGE = 10;
 
-    private final SharedPages pages = new SharedPages();
+    private final SharedPages pages = new SharedPages(Tuning.STANDARD);
     private final List<Long> asked = new ArrayList<>();
     private final ArrayDeque<CompletableFuture<Void>> unanswered = new ArrayDeque<>();
 
@@ -88,7 +89,7 @@ class SharedPagesTest {
     @Test
     void only_the_newest_pages_are_kept() {
         var late = scan(QUEUE);
-        var far = search(scan(QUEUE), 0, (long) PAGE * SharedPages.MAX_PAGES);
+        var far = search(scan(QUEUE), 0, (long) PAGE * SharedPages.MAX_PAGES.standard());
         answerAll();
         assertThat(far).isCompleted();
 

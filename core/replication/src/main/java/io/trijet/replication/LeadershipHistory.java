@@ -3,6 +3,8 @@ package io.trijet.replication;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.LeadershipChange.Kind;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,13 +14,15 @@ import java.util.Optional;
 /// The most recent leadership changes that this member observed. Owned by the shard's lane.
 public final class LeadershipHistory {
     /// Number of changes that are kept.
-    static final int KEPT = 48;
+    static final Tunable KEPT = new Tunable("LeadershipHistory.KEPT", 48, 2);
 
     private final Clock clock;
     private final NodeId self;
     private final Deque<LeadershipChange> changes = new ArrayDeque<>();
+    private final int maxChanges;
 
-    public LeadershipHistory(Clock clock, NodeId self) {
+    public LeadershipHistory(Clock clock, NodeId self, Tuning tuning) {
+        maxChanges = tuning.get(KEPT);
         this.clock = clock;
         this.self = self;
     }
@@ -50,7 +54,7 @@ public final class LeadershipHistory {
     }
 
     private void add(Kind kind, long term, Optional<NodeId> whom, String why) {
-        if (changes.size() == KEPT) changes.removeFirst();
+        if (changes.size() == maxChanges) changes.removeFirst();
         changes.addLast(new LeadershipChange(clock.wallMillis(), kind, term, whom, why));
     }
 

@@ -92,7 +92,9 @@ public final class MessagingService implements CallService {
         var memory = node.environment().memory();
         var types = new TopicTypes(catalog);
         lane = new SessionLane(
-                node.environment().lanes().apply(LANE), node.environment().clock());
+                node.environment().lanes().apply(LANE),
+                node.environment().clock(),
+                node.environment().tuning());
         var broker = new BrokerRequests(
                 node.requests().router(), () -> config.added().open(), lane);
         access = node.cluster().access();

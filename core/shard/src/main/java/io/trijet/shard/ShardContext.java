@@ -8,6 +8,8 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.shard.config.NodeConfig;
 
 /// Identity of one shard, and the environment and lane that it runs in.
@@ -39,6 +41,14 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
 
     public MemoryBudget memory() {
         return environment.memory();
+    }
+
+    public Tuning tuning() {
+        return environment.tuning();
+    }
+
+    public int tuned(Tunable tunable) {
+        return tuning().get(tunable);
     }
 
     /// Runs `task` on the shard's lane so many nanoseconds from now.

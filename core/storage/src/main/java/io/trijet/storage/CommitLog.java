@@ -66,11 +66,11 @@ public final class CommitLog implements Log {
         var recovered = new Recovery(context, disk, config, history, mark, notes).run(policy);
         this.segments = recovered.segments();
         this.tailCut = new LogTruncation(context, config.diverged(), disk, segments, mark);
-        this.reads = new MappedReads(segments, recovered.end().position());
+        this.reads = new MappedReads(segments, recovered.end().position(), context.tuning());
         this.rounds = new FsyncRounds(context, segments, recovered.end(), new Persisting());
         this.cacheRelease = new PageCacheRelease(
-                segments, config.cacheBytes(), recovered.end().position());
-        var files = new LogFiles(segments, history, rounds, reads);
+                segments, config.cacheBytes(), recovered.end().position(), context.tuning());
+        var files = new LogFiles(segments, history, rounds, reads, context.tuning());
         this.tail = new LogTail(context, config, files, this::fail);
         this.damage = new LogDamage(context, config.scrub(), notes, files, this::fail);
         continueAt(recovered.end());

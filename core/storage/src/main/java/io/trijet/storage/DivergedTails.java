@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -37,7 +38,7 @@ final class DivergedTails {
     private static final int CHAIN = 40;
     private static final int CONTENT_CRC = 44;
     private static final int HEADER_BYTES = 48;
-    private static final int CHUNK_BYTES = 1 << 18;
+    private static final Tunable CHUNK_BYTES = new Tunable("DivergedTails.CHUNK_BYTES", 1 << 18, 512);
 
     private DivergedTails() {}
 
@@ -49,7 +50,7 @@ final class DivergedTails {
         long length = end - point.position();
         String name = freeName(disk, point.position());
         try (var file = disk.create(name, HEADER_BYTES + length)) {
-            int contentCrc = copy(source, point.position(), end, file);
+            int contentCrc = copy(source, point.position(), end, file, context.tuned(CHUNK_BYTES));
             file.write(0, header(point, length, context.clock().wallMillis(), contentCrc));
             file.fsync();
         }
@@ -104,11 +105,12 @@ final class DivergedTails {
         return String.format("%020d-%04d", position, number);
     }
 
-    private static int copy(SegmentFiles source, long from, long end, DiskFile target) throws IOException {
+    private static int copy(SegmentFiles source, long from, long end, DiskFile target, int chunkBytes)
+            throws IOException {
         var crc = new CRC32C();
-        var chunk = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
+        var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
         for (long at = from; at < end; ) {
-            var part = chunk.asSlice(0, Math.min(CHUNK_BYTES, Math.min(end, source.segmentEnd(at)) - at));
+            var part = chunk.asSlice(0, Math.min(chunk.byteSize(), Math.min(end, source.segmentEnd(at)) - at));
             source.readWhatIsThere(at, part);
             target.write(HEADER_BYTES + at - from, part);
             crc.update(part.asByteBuffer());

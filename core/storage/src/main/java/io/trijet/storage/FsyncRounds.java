@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.Optional;
 /// Owned by the log's lane.
 final class FsyncRounds {
     /// Maximum of rounds under way. Later requests are combined into the next one.
-    static final int MAX_ROUNDS = 32;
+    static final Tunable MAX_ROUNDS = new Tunable("FsyncRounds.MAX_ROUNDS", 32, 1);
 
     private final StorageContext context;
     private final Segments segments;
@@ -75,7 +76,7 @@ final class FsyncRounds {
         long asked =
                 waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
         if (asked >= end.position()) return 0;
-        moreWanted = waiting.size() >= MAX_ROUNDS;
+        moreWanted = waiting.size() >= context.tuned(MAX_ROUNDS);
         if (moreWanted) return 0;
         if (waiting.isEmpty()) waitingSinceNanos = context.clock().nanos();
         waiting.add(end);

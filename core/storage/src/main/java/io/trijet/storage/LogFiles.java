@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.Tuning;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.lang.foreign.MemorySegment;
 
 /// Read access to the durable part of an open log in its files, for the scrubber and repair. Owned by the
 /// log's lane.
-record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, MappedReads reads) {
+record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, MappedReads reads, Tuning tuning) {
     LogPoint base() {
         return history.base();
     }
@@ -50,7 +51,7 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
     /// True if every record in between is sound in the files now.
     boolean isSound(LogPoint from, LogPoint until) {
         var finder = finder(from, until);
-        var buffer = MemorySegment.ofArray(new byte[Scrubber.STEP_BYTES]);
+        var buffer = MemorySegment.ofArray(new byte[tuning.get(Scrubber.STEP_BYTES)]);
         while (!finder.isDone()) {
             var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), finder.room()));
             if (!read(finder.next(), piece)) return false;
@@ -66,7 +67,7 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         var finder = finder(corruptRange.before(), corruptRange.after());
         while (!finder.isDone()) {
             long at = finder.next() - corruptRange.before().position();
-            finder.take(records.asSlice(at, Math.min(Scrubber.STEP_BYTES, finder.room())));
+            finder.take(records.asSlice(at, Math.min(tuning.get(Scrubber.STEP_BYTES), finder.room())));
         }
         return finder.takeFound().isEmpty();
     }

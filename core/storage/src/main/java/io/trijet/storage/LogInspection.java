@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class LogInspection {
         var counts = new EnumMap<RecordKind, Long>(RecordKind.class);
         var terms = new ArrayList<TermStart>();
         try (var files = new SegmentFiles(shard.directory("log"), segmentBytes);
-                var scan = new RecordScan(files, start)) {
+                var scan = new RecordScan(files, start, Tuning.STANDARD)) {
             var fault = scan.step();
             while (fault.isEmpty()) {
                 var entry = entry(scan, mark);
@@ -112,7 +113,7 @@ public final class LogInspection {
     /// Reads the record again, since a running node may just have completed it.
     private static boolean isDamagedTail(LogPoint end, SegmentFiles files) throws IOException {
         if (new BrokenTail(files, end.position()).isTorn()) return false;
-        try (var again = new RecordScan(files, end)) {
+        try (var again = new RecordScan(files, end, Tuning.STANDARD)) {
             return again.step().isPresent();
         }
     }

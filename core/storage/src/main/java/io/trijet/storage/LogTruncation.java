@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
@@ -11,15 +12,17 @@ import java.lang.foreign.MemorySegment;
 /// counts as damage, then deletes the bytes from the end backwards. Each step is durable before the next, so a crash
 /// leaves the whole old tail, a prefix of it, or none of it.
 final class LogTruncation {
-    private static final int CHUNK_BYTES = 1 << 16;
+    private static final Tunable CHUNK_BYTES = new Tunable("LogTruncation.CHUNK_BYTES", 1 << 16, 512);
 
     private final StorageContext context;
     private final DivergedLimits limits;
     private final Disk disk;
     private final Segments segments;
     private final DurableMark mark;
+    private final int chunkBytes;
 
     LogTruncation(StorageContext context, DivergedLimits limits, Disk disk, Segments segments, DurableMark mark) {
+        chunkBytes = context.tuned(CHUNK_BYTES);
         this.context = context;
         this.limits = limits;
         this.disk = disk;
@@ -42,10 +45,10 @@ final class LogTruncation {
         var found = segments.at(position);
         if (found.isEmpty()) return;
         var segment = found.get();
-        var zeros = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
+        var zeros = MemorySegment.ofArray(new byte[chunkBytes]);
         long stop = Math.min(oldEnd, segment.end());
-        for (long at = position; at < stop; at += CHUNK_BYTES)
-            segment.write(at, zeros.asSlice(0, Math.min(CHUNK_BYTES, stop - at)));
+        for (long at = position; at < stop; at += chunkBytes)
+            segment.write(at, zeros.asSlice(0, Math.min(chunkBytes, stop - at)));
         segment.file().fsync();
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.Log.LogView;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordCheck;
@@ -21,19 +23,25 @@ import java.util.zip.CRC32C;
 /// `writtenEnd` is published after the bytes below it are in the file.
 final class MappedReads {
     /// Smaller messages are copied on their way to a socket anyway.
-    private static final int LENT_FROM_BYTES = 1 << 13;
+    private static final Tunable LENT_FROM_BYTES = new Tunable("MappedReads.LENT_FROM_BYTES", 1 << 13, 1);
 
-    private static final int MAX_PIECE_BYTES = 1 << 20;
+    private static final Tunable MAX_PIECE_BYTES =
+            new Tunable("MappedReads.MAX_PIECE_BYTES", 1 << 20, RecordLayout.HEADER_BYTES);
     private static final String UNREADABLE = "the disk cannot read it";
     private static final LogView NOTHING = new View(MemorySegment.ofArray(new byte[0]), () -> {});
 
     private final Segments segments;
-    private final ReadBuffers buffers = new ReadBuffers();
+    private final ReadBuffers buffers;
+    private final int lentFromBytes;
+    private final int maxPieceBytes;
     private volatile long writtenEnd;
 
-    MappedReads(Segments segments, long writtenEnd) {
+    MappedReads(Segments segments, long writtenEnd, Tuning tuning) {
+        maxPieceBytes = tuning.get(MAX_PIECE_BYTES);
+        lentFromBytes = tuning.get(LENT_FROM_BYTES);
         this.segments = segments;
         this.writtenEnd = writtenEnd;
+        buffers = new ReadBuffers(tuning);
     }
 
     long writtenEnd() {
@@ -110,8 +118,8 @@ final class MappedReads {
         if (record >= end) throw new IllegalArgumentException("record " + record + " past written end " + end);
         var segment = at(record, end);
         // Usually the record ends with the wanted message.
-        long likely = Math.clamp(
-                RecordLayout.aligned(position + length - record), RecordLayout.HEADER_BYTES, MAX_PIECE_BYTES);
+        long likely =
+                Math.clamp(RecordLayout.aligned(position + length - record), RecordLayout.HEADER_BYTES, maxPieceBytes);
         var piece = buffers.take(likely);
         try {
             var found = check(segment, record, Math.min(end, segment.end()) - record, piece, likely);
@@ -121,7 +129,7 @@ final class MappedReads {
             if (!inside)
                 throw new IllegalArgumentException(
                         "bytes " + position + " + " + length + " are not in the payload of the record at " + record);
-            if (length >= LENT_FROM_BYTES) return lend(segment, record, position, length);
+            if (length >= lentFromBytes) return lend(segment, record, position, length);
             var copy = MemorySegment.ofArray(new byte[length]);
             if (found.length() <= piece.byteSize()) copy.copyFrom(piece.asSlice(position - record, length));
             else read(segment, record, position, copy);

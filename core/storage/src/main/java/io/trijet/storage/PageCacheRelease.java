@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 
 /// Releases the page cache behind the log's end, in steps. Otherwise the kernel would keep the whole growing log in
@@ -9,7 +11,7 @@ import java.io.IOException;
 /// Pages that are read again later are cached again, and left to the kernel. Owned by the log's lane.
 final class PageCacheRelease {
     /// Largest step: a multiple of every page size, with few system calls.
-    private static final long MAX_STEP_BYTES = 4 << 20;
+    private static final Tunable MAX_STEP_BYTES = new Tunable("PageCacheRelease.MAX_STEP_BYTES", 4 << 20, 4096);
 
     private final Segments segments;
     private final long cacheBytes;
@@ -17,10 +19,10 @@ final class PageCacheRelease {
 
     private long next;
 
-    PageCacheRelease(Segments segments, long cacheBytes, long end) {
+    PageCacheRelease(Segments segments, long cacheBytes, long end, Tuning tuning) {
         this.segments = segments;
         this.cacheBytes = cacheBytes;
-        this.stepBytes = Math.min(MAX_STEP_BYTES, segments.segmentBytes());
+        this.stepBytes = Math.min(tuning.get(MAX_STEP_BYTES), segments.segmentBytes());
         this.next = stepOf(end);
     }
 

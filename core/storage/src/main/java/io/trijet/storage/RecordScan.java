@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -13,11 +15,12 @@ import java.util.zip.CRC32C;
 ///
 /// Reads ahead in one window and never holds a whole record, so a wrong length costs no memory.
 final class RecordScan implements AutoCloseable {
-    private static final int WINDOW_BYTES = 1 << 18;
+    private static final Tunable WINDOW_BYTES =
+            new Tunable("RecordScan.WINDOW_BYTES", 1 << 18, RecordLayout.HEADER_BYTES);
 
     private final SegmentFiles files;
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(WINDOW_BYTES);
-    private final MemorySegment window = MemorySegment.ofBuffer(buffer);
+    private final ByteBuffer buffer;
+    private final MemorySegment window;
     private final CRC32C crc = new CRC32C();
 
     private long windowStart;
@@ -26,10 +29,12 @@ final class RecordScan implements AutoCloseable {
     private RecordKind kind = RecordKind.PADDING;
     private long recordPosition;
 
-    RecordScan(SegmentFiles files, LogPoint from) {
+    RecordScan(SegmentFiles files, LogPoint from, Tuning tuning) {
         this.files = files;
         this.point = from;
         this.recordPosition = from.position();
+        buffer = ByteBuffer.allocateDirect(tuning.get(WINDOW_BYTES));
+        window = MemorySegment.ofBuffer(buffer);
     }
 
     /// End of the last good record.
@@ -100,7 +105,7 @@ final class RecordScan implements AutoCloseable {
         crc.reset();
         update(position, RecordLayout.BEFORE_CRC_BYTES);
         for (long at = RecordLayout.AFTER_CRC; at < size; ) {
-            long piece = Math.min(size - at, WINDOW_BYTES);
+            long piece = Math.min(size - at, window.byteSize());
             update(position + at, piece);
             at += piece;
         }
@@ -125,7 +130,7 @@ final class RecordScan implements AutoCloseable {
     }
 
     private void load(long position, long bytes) throws IOException {
-        long ahead = Math.min(WINDOW_BYTES, files.available(position));
+        long ahead = Math.min(window.byteSize(), files.available(position));
         windowBytes = 0;
         try {
             files.read(position, window.asSlice(0, Math.max(ahead, bytes)));

@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tunable;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// mark that no torn write explains (`BrokenTail`) is cut off too, and noted as lost.
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-    private static final int CHUNK_BYTES = 1 << 18;
+    private static final Tunable CHUNK_BYTES = new Tunable("Recovery.CHUNK_BYTES", 1 << 18, 512);
     private static final int MIN_VOID_BYTES = 1 << 20;
 
     /// A recovered log: it is durable up to `end`, with zeros after it. `corruptRanges` were left in place.
@@ -35,6 +36,7 @@ final class Recovery {
     private final LogHistory history;
     private final DurableMark mark;
     private final RecoveryNotes notes;
+    private final int chunkBytes;
 
     Recovery(
             StorageContext context,
@@ -43,6 +45,7 @@ final class Recovery {
             LogHistory history,
             DurableMark mark,
             RecoveryNotes notes) {
+        chunkBytes = context.tuned(CHUNK_BYTES);
         this.context = context;
         this.disk = disk;
         this.config = config;
@@ -130,7 +133,7 @@ final class Recovery {
 
     private Optional<Found> scanForDamage(LogPoint from) throws IOException {
         var until = mark.point();
-        try (var scan = new RecordScan(files(), from)) {
+        try (var scan = new RecordScan(files(), from, context.tuning())) {
             while (scan.point().position() < until.position()) {
                 var before = scan.point();
                 var fault = scan.step();
@@ -149,13 +152,13 @@ final class Recovery {
     private List<CorruptRange> findCorruptRanges() throws IOException {
         var until = mark.point();
         var finder = new CorruptRangeFinder(history.base(), until, config.segmentBytes(), history::termBefore);
-        var chunk = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
+        var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
         var found = new ArrayList<CorruptRange>();
         try (var files = files()) {
             while (!finder.isDone()) {
                 long room = finder.room();
                 if (files.available(finder.next()) < room) return List.of();
-                var piece = chunk.asSlice(0, Math.min(CHUNK_BYTES, room));
+                var piece = chunk.asSlice(0, Math.min(chunkBytes, room));
                 files.readWhatIsThere(finder.next(), piece);
                 finder.take(piece);
                 found.addAll(finder.takeFound());
@@ -205,7 +208,7 @@ final class Recovery {
     }
 
     private LogPoint walkAboveTheMark() throws IOException {
-        try (var scan = new RecordScan(files(), mark.point())) {
+        try (var scan = new RecordScan(files(), mark.point(), context.tuning())) {
             while (scan.step().isEmpty()) history.note(scan.point().term(), scan.recordPosition());
             return scan.point();
         }
@@ -259,7 +262,7 @@ final class Recovery {
     }
 
     private Segments openSegments(long end) throws IOException {
-        var segments = new Segments(disk, config.segmentBytes());
+        var segments = new Segments(disk, config.segmentBytes(), context.tuning());
         long start = history.base().position();
         for (long at = segments.startOf(start); at < end; at += config.segmentBytes()) {
             // An empty log that begins within a segment may have no file for it yet.
@@ -296,12 +299,12 @@ final class Recovery {
 
     private void rewrite(Segments segments, long from, long end) throws IOException {
         if (from >= end) return;
-        var chunk = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
+        var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
         for (long at = from; at < end; ) {
             var segment = segments.at(at).orElseThrow();
             long stop = Math.min(end, segment.end());
             while (at < stop) {
-                var part = chunk.asSlice(0, Math.min(CHUNK_BYTES, stop - at));
+                var part = chunk.asSlice(0, Math.min(chunkBytes, stop - at));
                 segment.read(at, part);
                 segment.write(at, part);
                 at += part.byteSize();
@@ -323,11 +326,11 @@ final class Recovery {
         long near = SectorSalvage.pageEnd(end + Math.max(config.fillAheadBytes(), MIN_VOID_BYTES));
         long stop = isTorn ? segment.end() : Math.min(segment.end(), near);
         boolean wiped = false;
-        var chunk = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
-        var zeros = MemorySegment.ofArray(new byte[CHUNK_BYTES]);
+        var chunk = MemorySegment.ofArray(new byte[chunkBytes]);
+        var zeros = MemorySegment.ofArray(new byte[chunkBytes]);
         long start = segment.start();
         for (long at = start + SectorSalvage.unreadableBefore(segment.file()::read, end - start); at < stop; ) {
-            long bytes = Math.min(CHUNK_BYTES - at % CHUNK_BYTES, stop - at);
+            long bytes = Math.min(chunkBytes - at % chunkBytes, stop - at);
             if (!isZero(segment, at, chunk.asSlice(0, bytes), zeros)) {
                 segment.write(at, zeros.asSlice(0, bytes));
                 wiped = true;

@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.Tunable;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the log's lane.
 final class Scrubber {
     /// Bytes read in one step.
-    static final int STEP_BYTES = 1 << 18;
+    static final Tunable STEP_BYTES = new Tunable("Scrubber.STEP_BYTES", 1 << 18, 2048);
     /// If an fsync takes longer, the disk is busy.
     static final long BUSY_NANOS = Duration.ofMillis(50).toNanos();
     /// Pause while the disk is busy.
@@ -41,7 +42,7 @@ final class Scrubber {
     private final ScrubConfig config;
     private final LogFiles files;
     private final Consumer<CorruptRange> found;
-    private final MemorySegment buffer = MemorySegment.ofArray(new byte[STEP_BYTES]);
+    private final MemorySegment buffer;
 
     private @Nullable CorruptRangeFinder finder;
     private @Nullable Timer timer;
@@ -91,6 +92,7 @@ final class Scrubber {
         this.config = config;
         this.files = files;
         this.found = found;
+        buffer = MemorySegment.ofArray(new byte[context.tuned(STEP_BYTES)]);
     }
 
     void include(ScrubbedFiles others) {
@@ -182,7 +184,7 @@ final class Scrubber {
             return REST_NANOS;
         }
         walking.takeFound().forEach(found);
-        long paced = isUrgent ? HURRY_NANOS : pacedNanos(now, STEP_BYTES);
+        long paced = isUrgent ? HURRY_NANOS : pacedNanos(now, context.tuned(STEP_BYTES));
         if (isOver(walking)) end(now);
         return pause(now, paced);
     }
@@ -207,7 +209,7 @@ final class Scrubber {
 
     /// False if retention deleted the bytes.
     private boolean read(CorruptRangeFinder walking) {
-        var piece = buffer.asSlice(0, Math.min(STEP_BYTES, walking.room()));
+        var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), walking.room()));
         if (!files.read(walking.next(), piece)) return false;
         context.meter().add(StorageMetric.SCRUBBED_BYTES, piece.byteSize());
         walking.take(piece);

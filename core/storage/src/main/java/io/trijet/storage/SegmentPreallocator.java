@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.Tunable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -21,19 +22,20 @@ import org.slf4j.LoggerFactory;
 /// Owned by the log's lane.
 final class SegmentPreallocator {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
-    private static final int MAX_CHUNK_BYTES = 1 << 20;
-    private static final int MIN_CHUNK_BYTES = 1 << 18;
+    private static final Tunable MAX_CHUNK_BYTES = new Tunable("SegmentPreallocator.MAX_CHUNK_BYTES", 1 << 20, 512);
+    private static final Tunable MIN_CHUNK_BYTES = new Tunable("SegmentPreallocator.MIN_CHUNK_BYTES", 1 << 18, 512);
     /// From this fsync size on, preallocation hardly speeds up the fsync.
-    static final int LARGE_FSYNC_BYTES = 1 << 17;
+    static final Tunable LARGE_FSYNC_BYTES = new Tunable("SegmentPreallocator.LARGE_FSYNC_BYTES", 1 << 17, 1);
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000;
     /// Off-heap, so that the kernel reads it without a copy.
     private static final MemorySegment ZEROS =
-            Arena.global().allocate(MAX_CHUNK_BYTES).asReadOnly();
+            Arena.global().allocate(MAX_CHUNK_BYTES.standard()).asReadOnly();
 
     private final StorageContext context;
     private final Segments segments;
     private final int aheadBytes;
     private final Consumer<IOException> failed;
+    private final int minChunkBytes;
 
     private long frontier;
     /// The largest recent fsync. A few small ones between large ones must not start the writing of zeros.
@@ -44,6 +46,7 @@ final class SegmentPreallocator {
     private boolean isReported;
 
     SegmentPreallocator(StorageContext context, Segments segments, int aheadBytes, Consumer<IOException> failed) {
+        minChunkBytes = context.tuned(MIN_CHUNK_BYTES);
         this.context = context;
         this.segments = segments;
         this.aheadBytes = aheadBytes;
@@ -70,13 +73,13 @@ final class SegmentPreallocator {
     /// ahead.
     void follow(long writtenEnd, long bytes) {
         frontier = Math.max(frontier, writtenEnd);
-        if (fsyncedBytes >= LARGE_FSYNC_BYTES) return;
+        if (fsyncedBytes >= context.tuned(LARGE_FSYNC_BYTES)) return;
         long missing = writtenEnd + aheadBytes - frontier;
-        if (missing <= 0 || (missing < MIN_CHUNK_BYTES && missing < aheadBytes)) return;
+        if (missing <= 0 || (missing < minChunkBytes && missing < aheadBytes)) return;
         if (context.clock().nanos() < retryAtNanos) return;
-        long share = Math.max(2 * bytes, MIN_CHUNK_BYTES);
+        long share = Math.max(2 * bytes, minChunkBytes);
         try {
-            var segment = fill(Math.min(Math.min(missing, share), MAX_CHUNK_BYTES));
+            var segment = fill(Math.min(Math.min(missing, share), context.tuned(MAX_CHUNK_BYTES)));
             if (segment.start() >= writtenEnd) fsyncOnceHalfFilled(segment);
         } catch (IOException e) {
             failedToFill(e);

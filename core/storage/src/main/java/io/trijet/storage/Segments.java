@@ -3,6 +3,8 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -15,16 +17,18 @@ import java.util.Optional;
 /// changed.
 final class Segments {
     /// Above this number, a file is open only while it is being written or fsynced.
-    static final int MAX_OPEN = 64;
+    static final Tunable MAX_OPEN = new Tunable("Segments.MAX_OPEN", 64, 1);
 
     private final Disk disk;
     private final long segmentBytes;
+    private final int maxOpen;
 
     private volatile Segment[] all = {};
     /// Segments with open files, in the order in which they were opened.
     private final ArrayDeque<Segment> open = new ArrayDeque<>();
 
-    Segments(Disk disk, long segmentBytes) {
+    Segments(Disk disk, long segmentBytes, Tuning tuning) {
+        maxOpen = tuning.get(MAX_OPEN);
         this.disk = disk;
         this.segmentBytes = segmentBytes;
     }
@@ -67,7 +71,7 @@ final class Segments {
     /// If many files are open, closes another one that only readers may need.
     private DiskFile openFile(Segment segment) throws IOException {
         var file = disk.open(segment.name());
-        for (int left = open.size(); left > 0 && open.size() >= MAX_OPEN; left--) {
+        for (int left = open.size(); left > 0 && open.size() >= maxOpen; left--) {
             var oldest = open.removeFirst();
             if (oldest.isSettled()) oldest.rest();
             else open.addLast(oldest);

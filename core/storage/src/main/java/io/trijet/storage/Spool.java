@@ -3,6 +3,8 @@ package io.trijet.storage;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -12,36 +14,39 @@ import org.jspecify.annotations.Nullable;
 /// Collects bytes whose size grows with the broker's state, without holding them on the heap: beyond a MiB they move
 /// to a file that has no name and is never fsynced. Owned by one lane.
 public final class Spool implements AutoCloseable {
-    public static final int MAX_HEAP_BYTES = 1 << 20;
+    public static final Tunable MAX_HEAP_BYTES = new Tunable("Spool.MAX_HEAP_BYTES", 1 << 20, 64);
 
     /// The file has this name only while it is being opened.
     private static final String NAME = "spool";
 
     private final Disk disk;
+    private final int maxHeapBytes;
     private byte[] heap = new byte[0];
     private @Nullable DiskFile file;
     private long size;
 
-    public Spool(Disk disk) {
+    public Spool(Disk disk, Tuning tuning) {
+        maxHeapBytes = tuning.get(MAX_HEAP_BYTES);
         this.disk = disk;
     }
 
     /// The content of a file that no longer changes; a large one is mapped. It is read once first, so that a fault of
     /// the disk is an `IOException`.
-    public static MemorySegment contentOf(Disk disk, String name) throws IOException {
+    public static MemorySegment contentOf(Disk disk, String name, Tuning tuning) throws IOException {
+        int maxHeapBytes = tuning.get(MAX_HEAP_BYTES);
         try (var whole = disk.open(name)) {
             long size = whole.size();
-            if (size <= MAX_HEAP_BYTES) return disk.read(name);
-            var piece = MemorySegment.ofArray(new byte[MAX_HEAP_BYTES]);
-            for (long at = 0; at < size; at += MAX_HEAP_BYTES)
-                whole.read(at, piece.asSlice(0, Math.min(MAX_HEAP_BYTES, size - at)));
+            if (size <= maxHeapBytes) return disk.read(name);
+            var piece = MemorySegment.ofArray(new byte[maxHeapBytes]);
+            for (long at = 0; at < size; at += maxHeapBytes)
+                whole.read(at, piece.asSlice(0, Math.min(maxHeapBytes, size - at)));
             return whole.map(size, Arena.ofAuto());
         }
     }
 
     /// The space that so many bytes take on the disk while they are in a spool.
-    public static long diskBytes(long bytes) {
-        return bytes <= MAX_HEAP_BYTES ? 0 : bytes;
+    public static long diskBytes(long bytes, Tuning tuning) {
+        return bytes <= tuning.get(MAX_HEAP_BYTES) ? 0 : bytes;
     }
 
     public long size() {
@@ -55,11 +60,11 @@ public final class Spool implements AutoCloseable {
     /// Replaces or adds bytes at a position that is at most `size`.
     public void write(long position, MemorySegment bytes) throws IOException {
         long end = position + bytes.byteSize();
-        if (file == null && end > MAX_HEAP_BYTES) moveToFile();
+        if (file == null && end > maxHeapBytes) moveToFile();
         if (file != null) {
             file.write(position, bytes);
         } else {
-            if (end > heap.length) heap = Arrays.copyOf(heap, Math.clamp(2L * heap.length, (int) end, MAX_HEAP_BYTES));
+            if (end > heap.length) heap = Arrays.copyOf(heap, Math.clamp(2L * heap.length, (int) end, maxHeapBytes));
             MemorySegment.ofArray(heap).asSlice(position).copyFrom(bytes);
         }
         size = Math.max(size, end);

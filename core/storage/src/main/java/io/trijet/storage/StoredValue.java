@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -41,7 +42,9 @@ public final class StoredValue {
 
     /// The same for a value that may be too large for the heap.
     public Optional<MemorySegment> readLarge() throws IOException {
-        return disk.exists(name) ? Optional.of(valueIn(Spool.contentOf(disk, name))) : Optional.empty();
+        return disk.exists(name)
+                ? Optional.of(valueIn(Spool.contentOf(disk, name, Tuning.STANDARD)))
+                : Optional.empty();
     }
 
     private MemorySegment valueIn(MemorySegment file) throws IOException {
@@ -70,7 +73,7 @@ public final class StoredValue {
                 LENGTH,
                 Math.toIntExact(
                         parts.stream().mapToLong(MemorySegment::byteSize).sum()));
-        try (var file = new Spool(disk);
+        try (var file = new Spool(disk, Tuning.STANDARD);
                 var arena = Arena.ofConfined()) {
             file.append(header);
             for (var part : parts) file.append(part);

@@ -98,7 +98,7 @@ final class CommitLogTest {
         assertThat(isFilledAhead(log)).isTrue();
         for (int round = 0; round < 2; round++) {
             fixture.on(() -> {
-                for (int bytes = 0; bytes < SegmentPreallocator.LARGE_FSYNC_BYTES; bytes += 1024)
+                for (int bytes = 0; bytes < SegmentPreallocator.LARGE_FSYNC_BYTES.standard(); bytes += 1024)
                     log.append(RecordKind.MESSAGES, 1, 1024 - 32, (_, _) -> {});
             });
             fixture.persist(log);
@@ -369,7 +369,7 @@ final class CommitLogTest {
     void many_rounds_overlap_and_all_end() throws IOException {
         var log = fixture.format(StorageConfig.withSegments(1 << 20));
         fixture.on(() -> {
-            for (int i = 0; i < 10 * FsyncRounds.MAX_ROUNDS; i++) {
+            for (int i = 0; i < 10 * FsyncRounds.MAX_ROUNDS.standard(); i++) {
                 LogFixture.append(log, 1, LogFixture.text(i));
                 log.persist();
             }

@@ -301,7 +301,8 @@ final class ScrubTest {
         fixture.on(log::startScrubbing);
         fixture.world.runFor(Duration.ofSeconds(4).toNanos());
         // A step is the most that is read without a pause; here a segment is less.
-        assertThat(fixture.meter().count(StorageMetric.SCRUBBED_BYTES)).isBetween(1L, (4L << 20) + Scrubber.STEP_BYTES);
+        assertThat(fixture.meter().count(StorageMetric.SCRUBBED_BYTES))
+                .isBetween(1L, (4L << 20) + Scrubber.STEP_BYTES.standard());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.world.SimulatedDisk;
 import io.trijet.world.World;
 import java.io.IOException;
@@ -15,8 +16,8 @@ final class SegmentsTest {
 
     @Test
     void a_full_file_is_closed_when_many_others_were_read_and_one_that_is_written_stays_open() throws IOException {
-        var segments = new Segments(new SimulatedDisk(new World(1)), BYTES);
-        for (int i = 0; i < 3 * Segments.MAX_OPEN; i++) segments.create((long) i * BYTES);
+        var segments = new Segments(new SimulatedDisk(new World(1)), BYTES, Tuning.STANDARD);
+        for (int i = 0; i < 3 * Segments.MAX_OPEN.standard(); i++) segments.create((long) i * BYTES);
         for (var segment : segments.list()) if (segment.start() != BYTES) segment.fsynced(segment.end());
         var full = segments.list().get(0);
         var written = segments.list().get(1);

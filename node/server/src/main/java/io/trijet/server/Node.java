@@ -20,6 +20,7 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.replication.detector.FailureDetector;
@@ -157,7 +158,8 @@ public final class Node implements AutoCloseable {
                 () -> ThreadLocalRandom.current().nextLong(),
                 meter,
                 archive.map(storage -> storage),
-                memory);
+                memory,
+                Tuning.STANDARD);
         var handed = new AtomicReference<Node>();
         var listener = new Listener(
                 loops,

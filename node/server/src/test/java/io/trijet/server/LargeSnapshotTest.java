@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.snapshot.SnapshotReceiver;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
@@ -38,7 +39,7 @@ final class LargeSnapshotTest {
         try (var disk = FileDisk.at(data)) {
             var store = new HardStateStore(disk, true);
             var receiver = new SnapshotReceiver(
-                    config.settings().replication().limits().checkpointBytes(), store.newSpool());
+                    config.settings().replication().limits().checkpointBytes(), store.newSpool(Tuning.STANDARD));
             assertThat(receive(receiver, MAX_BYTES + 1).toString()).contains("raise checkpoint-bytes");
             long before = THREADS.getCurrentThreadAllocatedBytes();
 

@@ -40,7 +40,8 @@ final class SimulatedCommand {
             if (!machine.isUp()) throw new CompletionException(new IOException("the process has ended"));
             assert answer.isDone() : "a command waits forever";
         };
-        try (var thread = new LogThread(machine.lane("logs"), machine.clock(), machine.meter(), waiting, () -> {})) {
+        try (var thread = new LogThread(
+                machine.lane("logs"), machine.clock(), machine.meter(), waiting, () -> {}, environment.tuning())) {
             return Optional.of(work.run(environment, thread));
         } catch (BackupRejectedException | IOException | RuntimeException | NodeDied e) {
             if (machine.isUp()) throw e;

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.mirror.DeadLetterCopier;
 import io.trijet.mirror.Mirror;
 import io.trijet.mirror.MirrorLink;
@@ -142,9 +143,10 @@ final class SimulatedMirror {
     private CompletableFuture<?> work(Life process) {
         var from = process.site(toSource);
         var to = process.site(toDestination);
-        if (task == Task.DEAD_LETTERS) return new DeadLetterCopier(from, to, Set.of(), process, process::note).run();
+        if (task == Task.DEAD_LETTERS)
+            return new DeadLetterCopier(from, to, Set.of(), process, process::note, Tuning.STANDARD).run();
         long startedMillis = clock.wallMillis();
-        var mirror = new Mirror(options, from, to, process, process);
+        var mirror = new Mirror(options, from, to, process, process, Tuning.STANDARD);
         return (task == Task.ONCE ? mirror.runOnce() : mirror.run())
                 .thenRun(() ->
                         history.add(new MirrorHistory.Finished(source.name(), startedMillis, clock.wallMillis())));

@@ -59,7 +59,8 @@ public final class OlderMember {
                 environment.randomness(),
                 environment.meter(),
                 environment.objects(),
-                environment.memory());
+                environment.memory(),
+                environment.tuning());
     }
 
     private static boolean isHello(MemorySegment message) {

@@ -5,6 +5,7 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public final class SimulatedNode {
     private Optional<ObjectStorage> archive = Optional.empty();
     private int loopCount = 1;
     private long heapBytes = MemoryBudget.DEFAULT_HEAP_BYTES;
+    private Tuning tuning = Tuning.STANDARD;
     private int processes;
     private boolean isPaused;
 
@@ -66,7 +68,8 @@ public final class SimulatedNode {
                 world.random(id + " process " + processes),
                 meter,
                 archive,
-                new MemoryBudget(heapBytes));
+                new MemoryBudget(heapBytes),
+                tuning);
         environment = Optional.of(begun);
         return begun;
     }
@@ -116,6 +119,11 @@ public final class SimulatedNode {
     /// Sets the heap from which the next process derives its memory budget.
     public void heap(long bytes) {
         heapBytes = bytes;
+    }
+
+    /// Sets the tuning of the next process.
+    public void tuning(Tuning next) {
+        tuning = next;
     }
 
     /// Keeps one event loop, chosen by `number`, from running until that time.

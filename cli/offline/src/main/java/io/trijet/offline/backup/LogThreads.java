@@ -3,6 +3,7 @@ package io.trijet.offline.backup;
 
 import io.trijet.broker.backup.LogThread;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tuning;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ public final class LogThreads {
                 clock,
                 Meter.NONE,
                 answer -> CompletableFuture.anyOf(answer, failed).join(),
-                loops::close);
+                loops::close,
+                Tuning.STANDARD);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.environment.Tuning;
 import io.trijet.mirror.Mirror;
 import io.trijet.mirror.QueueStatus;
 import io.trijet.mirror.SiteException;
@@ -161,7 +162,8 @@ public final class MirrorCommand implements Callable<Integer> {
                     runtime.site(source.nameServers(), source.caller()),
                     runtime.site(destination.nameServers(), destination.caller()),
                     runtime,
-                    reporting);
+                    reporting,
+                    Tuning.STANDARD);
             runtime.await(once ? mirror::runOnce : mirror::run, MirrorCommand::hint);
             requireNamed(reporting.topics);
             return ExitCode.DONE;

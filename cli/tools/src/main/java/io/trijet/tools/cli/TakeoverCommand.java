@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.environment.Tuning;
 import io.trijet.mirror.DeadLetterCopier;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -237,7 +238,8 @@ public final class TakeoverCommand {
                     runtime.site(own.nameServers(), own.caller()),
                     reader.ours(),
                     runtime,
-                    context.output::report);
+                    context.output::report,
+                    Tuning.STANDARD);
             return runtime.await(
                     copier::run, _ -> "once that is fixed, repeat the command: it resumes where it stopped");
         }

@@ -5,6 +5,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.HeapBytes;
@@ -60,10 +61,12 @@ public final class MessageSearch implements Feature {
     private final Lane lane;
     private final ArchiveWait wait;
     private final MemoryBudget memory;
+    private final Tuning tuning;
     private boolean isScanning;
     private int longSearches;
 
     public MessageSearch(ShardContext context, Indexes indexes, BrokerTopics topics) {
+        tuning = context.tuning();
         this.indexes = indexes;
         this.topics = topics;
         lane = context.lane();
@@ -151,7 +154,7 @@ public final class MessageSearch implements Feature {
             if (!exchange.guard(step)) isScanning = false;
         });
         isScanning = true;
-        new TagScan(indexes, later, request, queues, max(request)).start(new TagScan.Searcher() {
+        new TagScan(indexes, later, request, queues, max(request), tuning).start(new TagScan.Searcher() {
             @Override
             public void found(List<QueueEntry> entries) {
                 isScanning = false;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.TagHash;
 import io.trijet.shard.log.StoreTimes;
@@ -17,7 +19,7 @@ import java.util.concurrent.Executor;
 /// Finds the newest messages of a topic that may have a tag, by scanning the tag hashes in the consume queues
 /// backwards. Yields the lane between steps. Owned by the shard's lane.
 final class TagScan {
-    private static final int ENTRIES_AT_ONCE = 2_000;
+    private static final Tunable ENTRIES_AT_ONCE = new Tunable("TagScan.ENTRIES_AT_ONCE", 2_000, 1);
 
     /// Callback for the result.
     interface Searcher {
@@ -34,6 +36,7 @@ final class TagScan {
     private final int max;
     private final ArrayDeque<QueueKey> left;
     private final List<QueueEntry> found = new ArrayList<>();
+    private final int entriesAtOnce;
     /// Start of the unread offsets in the current queue, and the number of matches.
     private long begin;
     private long end = -1;
@@ -45,7 +48,9 @@ final class TagScan {
             Executor later,
             AdminRequest.QueryMessage request,
             List<QueueKey> topic,
-            int max) {
+            int max,
+            Tuning tuning) {
+        entriesAtOnce = tuning.get(ENTRIES_AT_ONCE);
         queues = indexes.queues();
         times = indexes.times();
         this.later = later;
@@ -89,7 +94,7 @@ final class TagScan {
 
     private void look(QueueKey queue) throws IOException {
         int tagHash = (int) TagHash.of(request.key());
-        long from = Math.max(begin, end - ENTRIES_AT_ONCE);
+        long from = Math.max(begin, end - entriesAtOnce);
         for (var entry : queues.get(queue, from, (int) Math.max(0, end - from)).reversed()) {
             if (entry.tagHash() != tagHash || foundHere == max) continue;
             found.add(entry);

@@ -5,6 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tuning;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
@@ -19,6 +20,7 @@ public final class LogThread implements AutoCloseable {
     private final Meter meter;
     private final Waiting waiting;
     private final Runnable ending;
+    private final Tuning tuning;
 
     /// Work that may fail.
     interface Work<T> {
@@ -32,7 +34,8 @@ public final class LogThread implements AutoCloseable {
     }
 
     /// `ending` ends the thread behind `lane`.
-    public LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable ending) {
+    public LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable ending, Tuning tuning) {
+        this.tuning = tuning;
         this.lane = lane;
         this.clock = clock;
         this.meter = meter;
@@ -40,8 +43,12 @@ public final class LogThread implements AutoCloseable {
         this.ending = ending;
     }
 
+    Tuning tuning() {
+        return tuning;
+    }
+
     StorageContext context(Disk shard) {
-        return new StorageContext(shard, lane, clock, meter);
+        return new StorageContext(shard, lane, clock, meter, tuning);
     }
 
     /// Discards a shard's indexes from a position on; the next start rebuilds them from the log.

@@ -4,6 +4,7 @@ package io.trijet.broker.backup;
 import io.trijet.broker.backup.BlockingLog.NewRecord;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.shard.config.NodeConfig;
@@ -29,7 +30,7 @@ import java.util.List;
 /// Every checksum in the backup is verified along the way.
 public final class Restore implements NodeDirectory.Contents {
     /// So much is appended at once.
-    private static final long BATCH_BYTES = 1 << 20;
+    private static final Tunable BATCH_BYTES = new Tunable("Restore.BATCH_BYTES", 1 << 20, 1);
 
     private final Disk backup;
     private final BackupManifest manifest;
@@ -105,7 +106,7 @@ public final class Restore implements NodeDirectory.Contents {
         var source = DataDirectory.shard(backup, number);
         var files = shard.kept().isPresent() ? shard.kept().get() : KeptBackup.numbersIn(source);
         try {
-            var kept = new KeptRestore(source, disk, MessageKeys::read);
+            var kept = new KeptRestore(source, disk, MessageKeys::read, thread.tuning());
             kept.write(files, start, shard.end());
             if (kept.needsArchive())
                 progress.note("the oldest messages of " + shard.name()
@@ -173,7 +174,7 @@ public final class Restore implements NodeDirectory.Contents {
             waiting.add(new NewRecord(entry.kind(), entry.term(), copy));
             waitingBytes += entry.bytes();
             waitingEnd = entry.position() + entry.bytes();
-            if (waitingBytes >= BATCH_BYTES) flush();
+            if (waitingBytes >= thread.tuning().get(BATCH_BYTES)) flush();
         }
 
         void flush() throws IOException {

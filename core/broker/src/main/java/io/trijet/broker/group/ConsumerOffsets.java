@@ -4,6 +4,7 @@ package io.trijet.broker.group;
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
 /// offsets, because a member that has just started may be far behind what was safe.
 public final class ConsumerOffsets {
     /// What a leaderless follower remembers at most; consumers commit again every 5 s.
-    static final int MAX_REMEMBERED = 100_000;
+    static final Tunable MAX_REMEMBERED = new Tunable("ConsumerOffsets.MAX_REMEMBERED", 100_000, 1);
     /// A remembered offset without its names.
     private static final int OFFSET_BYTES = 170;
 
@@ -55,8 +56,10 @@ public final class ConsumerOffsets {
     private final Map<OffsetKey, Long> remembered = new LinkedHashMap<>();
     private final ProgressForwarder forwarder;
     private final MemoryAccount memory;
+    private final int maxRemembered;
 
     public ConsumerOffsets(ShardContext context, Parts parts) {
+        maxRemembered = context.tuned(MAX_REMEMBERED);
         machine = parts.machine;
         memory = context.memory().open(MemoryShare.CLIENTS);
         replication = parts.replication;
@@ -80,7 +83,7 @@ public final class ConsumerOffsets {
         if (!remembered.containsKey(key)) {
             int bytes =
                     OFFSET_BYTES + key.group().length() + key.queue().topic().length();
-            if (remembered.size() >= MAX_REMEMBERED || !memory.hasRoom(bytes)) return;
+            if (remembered.size() >= maxRemembered || !memory.hasRoom(bytes)) return;
             memory.reserve(bytes);
         }
         remembered.put(key, queueOffset);

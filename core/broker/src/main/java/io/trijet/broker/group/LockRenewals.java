@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,18 +13,21 @@ import java.util.function.Predicate;
 /// Owned by the shard's lane. Locks are also deleted with their topic or consumer group, without notifying this class,
 /// so the entries of deleted locks are purged whenever the number of entries has doubled.
 final class LockRenewals {
-    static final int MIN_KEPT = 1024;
+    static final Tunable MIN_KEPT = new Tunable("LockRenewals.MIN_KEPT", 1024, 1);
 
     /// A queue as one consumer group locks it.
     record LockKey(String group, QueueKey queue) {}
 
     private final Predicate<LockKey> isLocked;
     private final Map<LockKey, Long> renewedNanos = new HashMap<>();
-    private int room = MIN_KEPT;
+    private final int minKept;
+    private int room;
     private long leadingSinceNanos;
 
-    LockRenewals(Predicate<LockKey> isLocked) {
+    LockRenewals(Predicate<LockKey> isLocked, Tuning tuning) {
+        minKept = tuning.get(MIN_KEPT);
         this.isLocked = isLocked;
+        room = minKept;
     }
 
     /// A leadership begins: every owner that there is counts as renewed now.
@@ -35,7 +40,7 @@ final class LockRenewals {
         renewedNanos.put(key, nowNanos);
         if (renewedNanos.size() <= room) return;
         renewedNanos.keySet().removeIf(known -> !known.equals(key) && !isLocked.test(known));
-        room = Math.max(MIN_KEPT, 2 * renewedNanos.size());
+        room = Math.max(minKept, 2 * renewedNanos.size());
     }
 
     void forget(LockKey key) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -26,7 +27,7 @@ final class ProgressForwarder {
     static final String IF_FURTHER = "trijetIfFurther";
 
     private static final long AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int MAX_AT_ONCE = 32;
+    private static final Tunable MAX_AT_ONCE = new Tunable("ProgressForwarder.MAX_AT_ONCE", 32, 1);
 
     /// A queue as a consumer group sees it.
     record OffsetKey(String group, QueueKey queue) {
@@ -86,7 +87,7 @@ final class ProgressForwarder {
     }
 
     private void askNext() {
-        while (asked.size() < MAX_AT_ONCE && !waiting.isEmpty()) {
+        while (asked.size() < context.tuned(MAX_AT_ONCE) && !waiting.isEmpty()) {
             var next = waiting.pollFirstEntry();
             asked.put(next.getKey(), next.getValue());
             query(next.getKey(), next.getValue());

@@ -64,7 +64,7 @@ public final class QueueLocks implements Feature {
     private final StateMachine machine;
     private final ShardLeadership leadership;
     private final Clock clock;
-    private final LockRenewals renewals = new LockRenewals(this::isLocked);
+    private final LockRenewals renewals;
     /// Owners whose record is not safe yet, by the number of the proposal.
     private final Map<LockKey, Long> unsafe = new HashMap<>();
     private long foundEnd;
@@ -76,6 +76,7 @@ public final class QueueLocks implements Feature {
         machine = parts.machine;
         leadership = parts.leadership;
         clock = context.clock();
+        renewals = new LockRenewals(this::isLocked, context.tuning());
     }
 
     private int maxLocks() {

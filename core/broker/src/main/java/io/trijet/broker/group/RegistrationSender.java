@@ -5,6 +5,7 @@ import io.trijet.broker.group.RegistrationMessage.Entry;
 import io.trijet.broker.group.RegistrationMessage.Kind;
 import io.trijet.environment.Connection;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.client.Client;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// because its receiver could not apply them yet.
 final class RegistrationSender {
     /// A message ends with the client that takes it past this size.
-    private static final int PART_BYTES = 64 << 10;
+    private static final Tunable PART_BYTES = new Tunable("RegistrationSender.PART_BYTES", 64 << 10, 1);
     /// A client that by itself exceeds the limit for a JSON text is not propagated.
     private static final int MAX_ENTRY_BYTES = 3 << 20;
 
@@ -115,7 +116,7 @@ final class RegistrationSender {
 
     private List<Entry> takePart(SequencedMap<String, Optional<Client>> from) {
         var part = new ArrayList<Entry>();
-        for (int bytes = 0; bytes < PART_BYTES && !from.isEmpty(); ) {
+        for (int bytes = 0; bytes < context.tuned(PART_BYTES) && !from.isEmpty(); ) {
             var next = from.pollFirstEntry();
             var entry = new Entry(next.getKey(), next.getValue());
             int size = RegistrationMessage.size(entry);

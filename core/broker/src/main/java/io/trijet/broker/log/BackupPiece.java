@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.record.CorruptRecordException;
@@ -21,27 +23,30 @@ import java.util.function.Consumer;
 /// `termBefore` is the term of the record that ends at `from`, if the log has that record.
 public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefore, MemorySegment records) {
     /// About so much is in one answer, at least one record.
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final Tunable PIECE_BYTES = new Tunable("BackupPiece.PIECE_BYTES", 1 << 20, 4096);
 
     /// Read before the lane looks at what else there is.
-    private static final int STEP_BYTES = 1 << 17;
+    private static final Tunable STEP_BYTES = new Tunable("BackupPiece.STEP_BYTES", 1 << 17, 64);
 
     /// On the shard's lane, in small steps: `later` runs one after the lane's other work. `from` is a record boundary.
-    public static void read(Log log, Executor later, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
-        new Reader(log, later, safeEnd, from, whenRead).step();
+    public static void read(
+            Log log, Executor later, Tuning tuning, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
+        new Reader(log, later, tuning, safeEnd, from, whenRead).step();
     }
 
     private static final class Reader {
         private final Log log;
         private final Executor later;
+        private final Tuning tuning;
         private final long safeEnd;
         private final long from;
         private final Consumer<BackupPiece> whenRead;
         private final ByteArrayOutputStream found = new ByteArrayOutputStream();
 
-        Reader(Log log, Executor later, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
+        Reader(Log log, Executor later, Tuning tuning, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
             this.log = log;
             this.later = later;
+            this.tuning = tuning;
             this.safeEnd = safeEnd;
             this.from = from;
             this.whenRead = whenRead;
@@ -51,7 +56,7 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
             if (!log.isOpen()) return;
             long next = from + found.size();
             boolean isThere = next >= log.startPosition() && next < Math.min(safeEnd, log.writtenEnd());
-            if (isThere && found.size() < PIECE_BYTES && read(next)) later.execute(this::step);
+            if (isThere && found.size() < tuning.get(PIECE_BYTES) && read(next)) later.execute(this::step);
             else
                 whenRead.accept(new BackupPiece(
                         start(), safeEnd, from, termBefore(), MemorySegment.ofArray(found.toByteArray())));
@@ -59,7 +64,7 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
 
         /// False at a damaged record: the log looks into it, and another replica has it.
         private boolean read(long next) {
-            try (var view = log.view(next, (int) Math.min(STEP_BYTES, safeEnd - next))) {
+            try (var view = log.view(next, (int) Math.min(tuning.get(STEP_BYTES), safeEnd - next))) {
                 var records = RecordReader.verifying(view.bytes(), next);
                 while (records.next())
                     found.writeBytes(view.bytes()

@@ -2,6 +2,8 @@
 package io.trijet.broker.log;
 
 import io.trijet.environment.Lane;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.storage.Log;
 import io.trijet.storage.record.CorruptRecordException;
@@ -14,7 +16,7 @@ import java.util.zip.CRC32C;
 /// Owned by the shard's lane. Stops at the end of the range, where the log cannot be read, if the log was deleted,
 /// truncated, reset or closed meanwhile, or when no caller is waiting any more.
 final class ChecksumRun {
-    private static final int STEP_BYTES = 1 << 16;
+    private static final Tunable STEP_BYTES = new Tunable("ChecksumRun.STEP_BYTES", 1 << 16, 64);
 
     private final Log log;
     private final Lane lane;
@@ -22,9 +24,11 @@ final class ChecksumRun {
     private final long to;
     private final List<ChecksumCaller> callers = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
+    private final int stepBytes;
     private long next;
 
-    ChecksumRun(Log log, Lane lane, long from, long to) {
+    ChecksumRun(Log log, Lane lane, long from, long to, Tuning tuning) {
+        stepBytes = tuning.get(STEP_BYTES);
         this.log = log;
         this.lane = lane;
         this.from = from;
@@ -62,7 +66,7 @@ final class ChecksumRun {
             end();
             return;
         }
-        try (var view = log.view(next, (int) Math.min(STEP_BYTES, to - next))) {
+        try (var view = log.view(next, (int) Math.min(stepBytes, to - next))) {
             crc.update(view.bytes().asByteBuffer());
             next += view.bytes().byteSize();
         } catch (CorruptRecordException _) {

@@ -2,6 +2,7 @@
 package io.trijet.broker.log;
 
 import io.trijet.environment.Lane;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +13,11 @@ public final class ChecksumRuns {
     private final Log log;
     private final LongSupplier safeEnd;
     private final Lane lane;
+    private final Tuning tuning;
     private @Nullable ChecksumRun latest;
 
-    public ChecksumRuns(Log log, LongSupplier safeEnd, Lane lane) {
+    public ChecksumRuns(Log log, LongSupplier safeEnd, Lane lane, Tuning tuning) {
+        this.tuning = tuning;
         this.log = log;
         this.safeEnd = safeEnd;
         this.lane = lane;
@@ -30,7 +33,7 @@ public final class ChecksumRuns {
             caller.rejected("a checksum of " + running + ", is being computed");
             return;
         }
-        var run = new ChecksumRun(log, lane, first, end);
+        var run = new ChecksumRun(log, lane, first, end, tuning);
         latest = run;
         run.start(caller);
     }

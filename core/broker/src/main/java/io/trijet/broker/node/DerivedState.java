@@ -2,6 +2,7 @@
 package io.trijet.broker.node;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.SnapshotReader;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// indexer continues up to the safe end.
 final class DerivedState {
     /// A snapshot up to this size takes a few milliseconds, and is read in one step.
-    private static final int SMALL_BYTES = 64 << 10;
+    private static final Tunable SMALL_BYTES = new Tunable("DerivedState.SMALL_BYTES", 64 << 10, 1);
 
     private final ShardParts parts;
     private final StateMachine machine;
@@ -91,7 +92,7 @@ final class DerivedState {
     /// Reads another member's checkpoint in steps, after `clear`: it can take seconds, and the lane's event loop may
     /// lead other shards. True once `restore` has little or nothing left to read.
     boolean load(MemorySegment state) {
-        if (state.byteSize() <= SMALL_BYTES) return true;
+        if (state.byteSize() <= parts.services().context().tuned(SMALL_BYTES)) return true;
         var reader = loading;
         if (reader == null) {
             reader = machine.load(state);

@@ -13,6 +13,7 @@ import io.trijet.broker.view.ShardStatus;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
 import io.trijet.replication.Leadership;
@@ -45,7 +46,7 @@ import java.util.function.ObjLongConsumer;
 /// are delivered on that lane.
 public final class ReplicaHandle implements ShardEndpoint {
     /// Of what is kept besides the log, in one answer.
-    private static final int KEPT_BYTES = 1 << 20;
+    private static final Tunable KEPT_BYTES = new Tunable("ReplicaHandle.KEPT_BYTES", 1 << 20, 4096);
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -63,7 +64,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         log = services.storage().log();
         replication = services.replication();
         replica = new ShardReplica(parts);
-        checksums = new ChecksumRuns(log, replication::safeEnd, lane);
+        checksums = new ChecksumRuns(
+                log, replication::safeEnd, lane, services.context().tuning());
     }
 
     /// The shard's number.
@@ -218,7 +220,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     public void backupPiece(long from, QueryCaller<BackupPiece> whenRead) {
         query("backup piece", whenRead, guard -> {
             Executor later = step -> lane.yieldThen(() -> guard.execute(step));
-            BackupPiece.read(log, later, replication.safeEnd(), from, whenRead);
+            BackupPiece.read(log, later, services.context().tuning(), replication.safeEnd(), from, whenRead);
         });
     }
 
@@ -229,7 +231,7 @@ public final class ReplicaHandle implements ShardEndpoint {
     private KeptFetchResponse kept(KeptFetchRequest ask) {
         try {
             boolean leads = replication.leadership() instanceof Leadership.Leading;
-            return services.storage().kept().after(ask, KEPT_BYTES, leads);
+            return services.storage().kept().after(ask, services.context().tuned(KEPT_BYTES), leads);
         } catch (CorruptRecordException _) {
             // Counted and reported: another replica has it.
             return new KeptFetchResponse.Whole(0);

@@ -87,7 +87,7 @@ final class ShardAssembly {
     ShardParts build() throws IOException {
         var disk = DataDirectory.shard(context.environment().disk(), context.number());
         var files = new StorageContext(
-                disk, context.lane(), context.clock(), node.gauges().of(context.number()));
+                disk, context.lane(), context.clock(), node.gauges().of(context.number()), context.tuning());
         var settings = config.settings();
         var log = CommitLog.open(
                 files,
@@ -196,7 +196,8 @@ final class ShardAssembly {
         var indexes = stored.indexes();
         var queues = indexes.queues();
         var limits = config.limits();
-        var pending = new PendingAppends(limits.count(MAX_UNACKNOWLEDGED_COUNT), limits.get(MAX_UNACKNOWLEDGED_BYTES));
+        var pending = new PendingAppends(
+                limits.count(MAX_UNACKNOWLEDGED_COUNT), limits.get(MAX_UNACKNOWLEDGED_BYTES), context.tuning());
         var appender = new Appender(context, log, replication, pending);
         var housekeeping = new Housekeeping(
                 context,
@@ -210,7 +211,7 @@ final class ShardAssembly {
                         stored.checkpoints(),
                         replication,
                         appender));
-        var nextOffsets = new NextQueueOffsets(queues);
+        var nextOffsets = new NextQueueOffsets(queues, context.tuning());
         var capacity = new SendCapacity(pending, housekeeping::rejection, context.meter());
         var writing = new ShardWriting(appender, pending, new MessageWriter(context, appender, capacity, nextOffsets));
         var storage = new ShardStorage(

@@ -2,6 +2,7 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -33,7 +34,7 @@ public final class AckHandler implements Feature {
     /// Messages in one batch of acknowledgements: as many as the largest pop can deliver.
     static final int MAX_BATCH_MESSAGES = 10_000;
     /// Acknowledgements in one record: with the longest names they fit a small one.
-    private static final int MAX_RECORD_MESSAGES = 1024;
+    private static final Tunable MAX_RECORD_MESSAGES = new Tunable("AckHandler.MAX_RECORD_MESSAGES", 1024, 1);
 
     private static final String LOST = "leadership was lost while messages were being acknowledged";
     private static final Response DONE = Response.reject(
@@ -46,8 +47,10 @@ public final class AckHandler implements Feature {
     private final PopHandler pops;
     private final List<GroupOffset> done = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
+    private final int maxRecordMessages;
 
     public AckHandler(ShardContext context, PopParts parts, PopHandler pops) {
+        maxRecordMessages = context.tuned(MAX_RECORD_MESSAGES);
         this.context = context;
         this.parts = parts;
         this.pops = pops;
@@ -147,10 +150,10 @@ public final class AckHandler implements Feature {
     private void write(List<GroupOffset> messages, List<Waiting> requests) {
         int from = 0;
         // If these are rejected, so is the last record.
-        for (; messages.size() - from > MAX_RECORD_MESSAGES; from += MAX_RECORD_MESSAGES)
+        for (; messages.size() - from > maxRecordMessages; from += maxRecordMessages)
             parts.machine()
                     .propose(
-                            new StateChange.Acknowledged(messages.subList(from, from + MAX_RECORD_MESSAGES)),
+                            new StateChange.Acknowledged(messages.subList(from, from + maxRecordMessages)),
                             AppendListener.NOBODY);
         boolean isProposed = parts.machine()
                 .propose(

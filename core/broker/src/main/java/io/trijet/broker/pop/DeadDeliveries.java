@@ -2,6 +2,7 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.group.SubscriptionGroups;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
@@ -41,11 +42,11 @@ final class DeadDeliveries {
     private static final int USUAL = 0;
 
     /// Messages that wait to be copied.
-    private static final int MAX_QUEUED = 4096;
+    private static final Tunable MAX_QUEUED = new Tunable("DeadDeliveries.MAX_QUEUED", 4096, 1);
     /// Copies that are not safe yet.
-    private static final int MAX_IN_FLIGHT = 16;
+    private static final Tunable MAX_IN_FLIGHT = new Tunable("DeadDeliveries.MAX_IN_FLIGHT", 16, 1);
     /// Deliveries of one queue that one pull looks at.
-    private static final int MAX_DUE = 16;
+    private static final Tunable MAX_DUE = new Tunable("DeadDeliveries.MAX_DUE", 16, 1);
 
     /// A message to copy, with the time in its receipt handle.
     private record Copy(GroupOffset message, long poppedMillis, int delayLevel) {}
@@ -88,12 +89,12 @@ final class DeadDeliveries {
     }
 
     private void retryDue(String group, QueueKey queue, QueueDeliveries given) {
-        for (var delivery : given.due(parts.timers().clock().wallMillis(), MAX_DUE))
+        for (var delivery : given.due(parts.timers().clock().wallMillis(), context.tuned(MAX_DUE)))
             sendBack(group, queue, delivery, isLast(group, delivery) ? NEVER_AGAIN : USUAL);
     }
 
     private void sendBack(String group, QueueKey queue, Delivery delivery, int delayLevel) {
-        for (long at = delivery.firstOffset(); at < delivery.end() && queued.size() < MAX_QUEUED; at++) {
+        for (long at = delivery.firstOffset(); at < delivery.end() && queued.size() < context.tuned(MAX_QUEUED); at++) {
             var message = new GroupOffset(group, queue, at);
             if (delivery.contains(at) && sentBack.add(message))
                 queued.add(new Copy(message, delivery.poppedMillis(), delayLevel));
@@ -102,7 +103,7 @@ final class DeadDeliveries {
     }
 
     private void scheduleStep() {
-        if (isStepDue || queued.isEmpty() || sentBack.size() - queued.size() >= MAX_IN_FLIGHT) return;
+        if (isStepDue || queued.isEmpty() || sentBack.size() - queued.size() >= context.tuned(MAX_IN_FLIGHT)) return;
         isStepDue = true;
         context.lane().yieldThen(this::step);
     }

@@ -5,6 +5,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pop.PopSearch.Outcome;
 import io.trijet.broker.pull.PullAdmission;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -39,7 +40,7 @@ public final class PopHandler implements Feature {
     /// A search may take this long even if the pop does not want to wait for messages.
     private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
     /// Start offsets in one record: with the longest names they fit a small one.
-    private static final int MAX_STARTS = 1024;
+    private static final Tunable MAX_STARTS = new Tunable("PopHandler.MAX_STARTS", 1024, 1);
 
     private final PopParts parts;
     private final ShardContext context;
@@ -51,9 +52,11 @@ public final class PopHandler implements Feature {
     private final PopSource source;
     private final WaitingPops waiting;
     private final PopMemory memory;
+    private final int maxStarts;
     private boolean isDraining;
 
     public PopHandler(ShardContext context, PopParts parts, SubscriptionGroups groups) {
+        maxStarts = context.tuned(MAX_STARTS);
         this.context = context;
         this.parts = parts;
         this.groups = groups;
@@ -237,9 +240,9 @@ public final class PopHandler implements Feature {
         if (pop.exchange().rejectIfPresent(ResponseCode.SYSTEM_BUSY, fault)) return;
         int from = 0;
         // If these are rejected, so is the last record.
-        for (; starts.size() - from > MAX_STARTS; from += MAX_STARTS)
+        for (; starts.size() - from > maxStarts; from += maxStarts)
             machine.propose(
-                    new StateChange.OffsetsCommitted(starts.subList(from, from + MAX_STARTS)), AppendListener.NOBODY);
+                    new StateChange.OffsetsCommitted(starts.subList(from, from + maxStarts)), AppendListener.NOBODY);
         var last = new StateChange.OffsetsCommitted(starts.subList(from, starts.size()));
         if (!machine.propose(last, whenStored(pop.exchange(), () -> serve(pop)))) rejectAsFollower(pop.exchange());
     }

@@ -4,6 +4,7 @@ package io.trijet.broker.pop;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import java.util.ArrayDeque;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 /// overdraw the share.
 final class PopMemory {
     /// A group commit of this size is efficient already.
-    static final long MAX_BYTES = 8 << 20;
+    static final Tunable MAX_BYTES = new Tunable("PopMemory.MAX_BYTES", 8 << 20, 1);
     /// A shard that holds less may overdraw.
     static final long ASSURED_BYTES = 1 << 20;
     /// For all shards together.
@@ -30,9 +31,11 @@ final class PopMemory {
     private final MemoryAccount copies;
     private final MemoryAccount polls;
     private final ArrayDeque<PendingPop> deferred = new ArrayDeque<>();
+    private final int maxBytes;
     private boolean isResuming;
 
     PopMemory(ShardContext context, Consumer<PendingPop> server) {
+        maxBytes = context.tuned(MAX_BYTES);
         this.server = server;
         lane = context.lane();
         maxDeferred = context.config().limits().count(Limit.MAX_WAITING_PULLS);
@@ -42,7 +45,7 @@ final class PopMemory {
 
     boolean isFull() {
         long heldBytes = copies.heldBytes();
-        return heldBytes >= MAX_BYTES || !copies.hasRoom(heldBytes < ASSURED_BYTES ? -OVERDRAFT_BYTES : 0);
+        return heldBytes >= maxBytes || !copies.hasRoom(heldBytes < ASSURED_BYTES ? -OVERDRAFT_BYTES : 0);
     }
 
     /// Returns the reason if the pop cannot wait: too many do, or this shard has no response that would resume it.

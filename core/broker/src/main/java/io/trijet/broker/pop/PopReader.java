@@ -145,7 +145,7 @@ final class PopReader {
             if (!isBatch) return first.size();
             try (var header = log.peek(first.record(), RecordLayout.HEADER_BYTES)) {
                 boolean isReadable = header.bytes().byteSize() >= RecordLayout.HEADER_BYTES;
-                return isReadable ? RecordLayout.length(header.bytes(), 0) : StepBudget.BYTES;
+                return isReadable ? RecordLayout.length(header.bytes(), 0) : StepBudget.BYTES.standard();
             }
         }
     }

@@ -67,7 +67,7 @@ final class PopSource {
         var step = new Step(
                 pop,
                 new PopBatch(request, answer, nowMillis, search.isByPriority()),
-                new StepBudget(answer),
+                new StepBudget(answer, context.tuning()),
                 nowMillis);
         int own = ownQueueCount(request);
         int aliases = retries.queueCount(request);
@@ -179,7 +179,7 @@ final class PopSource {
     /// Messages that the group has not popped yet: a hint for clients, counted in as many queues as a step visits.
     long left(Request.Pop pop) {
         long left = 0;
-        int count = Math.min(ownQueueCount(pop), StepBudget.ITEMS);
+        int count = Math.min(ownQueueCount(pop), StepBudget.ITEMS.standard());
         for (int index = 0; index < count; index++) {
             var queue = ownQueue(pop, index);
             left += Math.max(

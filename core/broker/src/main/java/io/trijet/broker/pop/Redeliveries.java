@@ -2,6 +2,7 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.pop.PopSource.Step;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -22,14 +23,16 @@ import java.util.stream.LongStream;
 /// have been redriven on purpose. Owned by the shard's lane.
 final class Redeliveries {
     /// Deliveries of one queue that one step looks at.
-    private static final int MAX_DELIVERIES = 64;
+    private static final Tunable MAX_DELIVERIES = new Tunable("Redeliveries.MAX_DELIVERIES", 64, 1);
 
     private final ShardContext context;
     private final PopParts parts;
     private final PopReader reader;
     private final DeadDeliveries dead;
+    private final int maxDeliveries;
 
     Redeliveries(ShardContext context, PopParts parts, PopReader reader, DeadDeliveries dead) {
+        maxDeliveries = context.tuned(MAX_DELIVERIES);
         this.context = context;
         this.parts = parts;
         this.reader = reader;
@@ -73,15 +76,15 @@ final class Redeliveries {
         return true;
     }
 
-    private static List<Delivery> due(QueueDeliveries given, long nowMillis) {
-        var due = given.due(nowMillis, MAX_DELIVERIES);
-        return due.isEmpty() ? given.dueAfter(PopRules.latestDueMillis(nowMillis), MAX_DELIVERIES) : due;
+    private List<Delivery> due(QueueDeliveries given, long nowMillis) {
+        var due = given.due(nowMillis, maxDeliveries);
+        return due.isEmpty() ? given.dueAfter(PopRules.latestDueMillis(nowMillis), maxDeliveries) : due;
     }
 
-    private static List<Delivery> inOrder(Step step, QueueDeliveries given) {
+    private List<Delivery> inOrder(Step step, QueueDeliveries given) {
         var turn = PopRules.turn(given, step.pop().request().attemptId(), step.nowMillis());
         return turn == PopRules.Turn.AGAIN
-                ? given.all().stream().limit(MAX_DELIVERIES).toList()
+                ? given.all().stream().limit(maxDeliveries).toList()
                 : List.of();
     }
 

@@ -7,6 +7,7 @@ import io.trijet.broker.pull.WaitingPulls.Waiting;
 import io.trijet.environment.Connection;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.index.QueueKey;
@@ -33,11 +34,11 @@ final class WaitingPops {
     /// What is due and could not be given out is looked at again after this time.
     private static final long SHORTEST_PAUSE_MILLIS = 20;
     /// Woken pops that take their first step in one turn.
-    private static final int MAX_WOKEN = 8;
+    private static final Tunable MAX_WOKEN = new Tunable("WaitingPops.MAX_WOKEN", 8, 1);
 
-    private static final int MAX_EXPIRED = 100;
+    private static final Tunable MAX_EXPIRED = new Tunable("WaitingPops.MAX_EXPIRED", 100, 1);
     /// Pops that are sent on to another leader in one turn.
-    static final int MAX_SENT_ON = 200;
+    static final Tunable MAX_SENT_ON = new Tunable("WaitingPops.MAX_SENT_ON", 200, 1);
     /// A `Place` with its timer and its entries under two topics.
     private static final int PLACE_BYTES = 640;
 
@@ -161,7 +162,7 @@ final class WaitingPops {
     }
 
     private void sendOn(ArrayDeque<PendingPop> pops) {
-        for (int left = MAX_SENT_ON; left > 0 && !pops.isEmpty(); left--) {
+        for (int left = context.tuned(MAX_SENT_ON); left > 0 && !pops.isEmpty(); left--) {
             var pop = pops.remove();
             memory.release(pop.roughBytes());
             var exchange = pop.exchange();
@@ -192,11 +193,11 @@ final class WaitingPops {
 
     private void expire() {
         long now = context.clock().nanos();
-        for (var each : waiting.takeDue(now, MAX_EXPIRED)) {
+        for (var each : waiting.takeDue(now, context.tuned(MAX_EXPIRED))) {
             server.expire(each.pull());
             leaveIfEmpty(each.place());
         }
-        for (var each : searching.takeDue(now, MAX_EXPIRED)) {
+        for (var each : searching.takeDue(now, context.tuned(MAX_EXPIRED))) {
             server.expire(each.pull().pop());
             abandoned(each.place());
         }
@@ -264,7 +265,7 @@ final class WaitingPops {
     private void lookAtWoken() {
         for (var topic : arrivedIn) byTopic.getOrDefault(topic, Set.of()).forEach(this::wake);
         arrivedIn.clear();
-        for (int left = MAX_WOKEN; left > 0 && !woken.isEmpty(); left--) {
+        for (int left = context.tuned(MAX_WOKEN); left > 0 && !woken.isEmpty(); left--) {
             var next = woken.firstEntry();
             var waiter = waiting.takeAt(next.getKey(), next.getValue(), 1);
             boolean mayGoOn = !waiter.isEmpty()

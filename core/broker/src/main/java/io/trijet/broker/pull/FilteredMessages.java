@@ -2,6 +2,8 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.filter.SqlFilter;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueEntry;
@@ -13,22 +15,26 @@ import java.util.List;
 /// indexed. Owned by the shard's lane.
 final class FilteredMessages {
     /// Messages, and bytes, that one step looks at; one message always is.
-    static final int STEP_MESSAGES = 64;
+    static final Tunable STEP_MESSAGES = new Tunable("FilteredMessages.STEP_MESSAGES", 64, 1);
 
-    static final int STEP_BYTES = 256 << 10;
+    static final Tunable STEP_BYTES = new Tunable("FilteredMessages.STEP_BYTES", 256 << 10, 1);
 
     private final Log log;
     private final PullableQueues queues;
+    private final int stepMessages;
+    private final int stepBytes;
 
-    FilteredMessages(Log log, PullableQueues queues) {
+    FilteredMessages(Log log, PullableQueues queues, Tuning tuning) {
+        stepBytes = tuning.get(STEP_BYTES);
+        stepMessages = tuning.get(STEP_MESSAGES);
         this.log = log;
         this.queues = queues;
     }
 
     /// Takes one step from `scan.nextOffset()` on.
     void look(PendingPull pulling, SqlFilter filter, long visible, PullScan scan) {
-        var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, STEP_MESSAGES);
-        long left = STEP_BYTES;
+        var entries = queues.entries(pulling.queue, scan.nextOffset(), visible, stepMessages);
+        long left = stepBytes;
         for (int from = 0; from < entries.size() && left > 0 && !scan.isFull(); ) {
             int to = from + 1;
             while (to < entries.size()
@@ -47,7 +53,7 @@ final class FilteredMessages {
         try (var view = log.glance(record, length)) {
             RecordReader.verifying(view.bytes(), record).next();
             for (var entry : entries) {
-                if (scan.isFull() || compared >= STEP_BYTES) break;
+                if (scan.isFull() || compared >= stepBytes) break;
                 var properties = MessageCodec.properties(view.bytes(), entry.position() - record);
                 compared += filter.readBytes(properties);
                 scan.look(entry, filter.matches(properties));
@@ -55,7 +61,7 @@ final class FilteredMessages {
             return length + compared;
         } catch (CorruptRecordException _) {
             scan.look(entries.getFirst(), true);
-            return STEP_BYTES;
+            return stepBytes;
         }
     }
 }

@@ -4,6 +4,7 @@ package io.trijet.broker.pull;
 import io.trijet.broker.group.StaleOffsets;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// continue. Owned by the shard's lane.
 final class PullAnswers {
     /// Entries taken from the index in one go.
-    private static final int LOOK_CEILING = 2048;
+    private static final Tunable LOOK_CEILING = new Tunable("PullAnswers.LOOK_CEILING", 2048, 1);
     /// Looking at an index entry counts like reading so many bytes.
     private static final int ENTRY_WORK_BYTES = 64;
 
@@ -51,6 +52,7 @@ final class PullAnswers {
     private final TrafficCounters traffic;
     private final Clock clock;
     private final Meter meter;
+    private final int lookCeiling;
     private long workBytes;
     /// Why the last message could not be read, if it is in the archive.
     private @Nullable ArchivedRecordException archived;
@@ -62,12 +64,13 @@ final class PullAnswers {
             ReplicaAdvice advice,
             PullableQueues queues,
             StaleOffsets stale) {
+        lookCeiling = context.tuned(LOOK_CEILING);
         this.stale = stale;
         this.queues = queues;
         this.log = log;
         this.traffic = traffic;
         this.advice = advice;
-        filtered = new FilteredMessages(log, queues);
+        filtered = new FilteredMessages(log, queues, context.tuning());
         var limits = context.config().limits();
         maxMessages = limits.count(Limit.MAX_PULL_MESSAGES);
         maxBytes = limits.count(Limit.MAX_PULL_BYTES);
@@ -173,7 +176,7 @@ final class PullAnswers {
             scan.look(entries);
             left -= entries.size();
             workBytes += (long) ENTRY_WORK_BYTES * entries.size();
-            look = Math.min(2 * look, LOOK_CEILING);
+            look = Math.min(2 * look, lookCeiling);
         }
         return scan;
     }

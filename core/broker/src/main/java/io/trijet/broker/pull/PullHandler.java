@@ -14,6 +14,7 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
@@ -52,9 +53,9 @@ public final class PullHandler implements Feature {
     /// How long a consumer is kept that must go to another replica: it may not know the way yet.
     private static final long DETOUR_NANOS = 1_000_000_000L;
     /// Bytes that woken pulls read before the lane does its other work.
-    private static final int STEP_BYTES = 1 << 20;
+    private static final Tunable STEP_BYTES = new Tunable("PullHandler.STEP_BYTES", 1 << 20, 1);
     /// Waiting pulls that are looked at, or answered, before the lane does its other work.
-    static final int MAX_AT_ONCE = 500;
+    static final Tunable MAX_AT_ONCE = new Tunable("PullHandler.MAX_AT_ONCE", 500, 1);
 
     /// Parts of the shard that messages are read from.
     public record Messages(
@@ -97,6 +98,8 @@ public final class PullHandler implements Feature {
     private final Lane lane;
     private final Replication replication;
     private final WaitingPulls<QueueKey, PendingPull> waiting;
+    private final int stepBytes;
+    private final int maxAtOnce;
     /// Queues at which pulls are to be looked at again: those that waited before the mark.
     private final SequencedMap<QueueKey, Long> woken = new LinkedHashMap<>();
 
@@ -108,6 +111,8 @@ public final class PullHandler implements Feature {
     private final MemoryAccount searching;
 
     public PullHandler(ShardContext context, Messages messages, Consumers consumers, SummedGauges gauges) {
+        maxAtOnce = context.tuned(MAX_AT_ONCE);
+        stepBytes = context.tuned(STEP_BYTES);
         this.gauges = gauges;
         access = consumers.access;
         topics = consumers.topics;
@@ -346,8 +351,8 @@ public final class PullHandler implements Feature {
 
     /// So many waiting pulls at a time that the lane's other work goes on: all may wait at one queue.
     private void lookAtWoken() {
-        int left = MAX_AT_ONCE;
-        long endBytes = answers.workBytes() + STEP_BYTES;
+        int left = maxAtOnce;
+        long endBytes = answers.workBytes() + stepBytes;
         while (left > 0 && answers.workBytes() < endBytes && !woken.isEmpty()) {
             var next = woken.firstEntry();
             var waiters = waiting.takeAt(next.getKey(), next.getValue(), 1);
@@ -369,7 +374,7 @@ public final class PullHandler implements Feature {
 
     /// What is due and not answered yet is answered with the next alarm, which is due at once.
     private void expire() {
-        for (var waiter : waiting.takeDue(clock.nanos(), MAX_AT_ONCE))
+        for (var waiter : waiting.takeDue(clock.nanos(), maxAtOnce))
             waiter.pull().exchange.guard(() -> answers.nothing(waiter.pull()));
         setAlarm();
     }

@@ -5,6 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Command.By;
 import io.trijet.protocol.Frame;
@@ -41,12 +42,13 @@ import java.util.function.LongSupplier;
 /// their connection, so clients move to another node immediately.
 public final class RequestProcessor {
     /// The most bytes of requests that wait to change from other event loops to this shard's.
-    public static final int MAX_HANDED_OVER_BYTES = 32 << 20;
+    public static final Tunable MAX_HANDED_OVER_BYTES =
+            new Tunable("RequestProcessor.MAX_HANDED_OVER_BYTES", 32 << 20, 65_536);
 
     /// Smaller requests are limited only by their number, so that large sends do not crowd out commits.
     private static final int SMALL_REQUEST_BYTES = 1 << 10;
 
-    private static final int POLLS_PER_STEP = 100;
+    private static final Tunable POLLS_PER_STEP = new Tunable("RequestProcessor.POLLS_PER_STEP", 100, 1);
 
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
@@ -57,12 +59,11 @@ public final class RequestProcessor {
     private final Elsewhere elsewhere;
     private final RequestHandlers handlers;
     private final RequestGuard guard;
-    private final ResponseWriter answers = new ResponseWriter();
+    private final ResponseWriter answers;
     private final Consumer<ArrivedRequest> again = this::serve;
     private final PendingRequests pendingRequests;
     private final PendingRequests pendingPolls;
-    private final PendingRequestLimit handedOver =
-            new PendingRequestLimit("handed-over", Integer.MAX_VALUE, MAX_HANDED_OVER_BYTES);
+    private final PendingRequestLimit handedOver;
     private final RequestMemory memory;
     private final BooleanSupplier isServing;
     private final LongSupplier indexedEnd;
@@ -94,6 +95,8 @@ public final class RequestProcessor {
         memory = new RequestMemory(context.memory());
         pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
         pendingPolls = new PendingRequests(elsewhere.parked, context.lane(), clock);
+        answers = new ResponseWriter(context.tuning());
+        handedOver = new PendingRequestLimit("handed-over", Integer.MAX_VALUE, context.tuned(MAX_HANDED_OVER_BYTES));
     }
 
     /// Sends clients to other nodes from now on, including those that wait for a leader. One-way requests are still
@@ -362,7 +365,7 @@ public final class RequestProcessor {
     }
 
     private void resumePolls() {
-        int count = Math.min(duePollCount, POLLS_PER_STEP);
+        int count = Math.min(duePollCount, context.tuned(POLLS_PER_STEP));
         duePollCount -= count;
         isResumingPolls = duePollCount > 0;
         if (isResumingPolls) context.lane().yieldThen(this::resumePolls);

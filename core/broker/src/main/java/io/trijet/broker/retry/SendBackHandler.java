@@ -4,6 +4,7 @@ package io.trijet.broker.retry;
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.send.SendHandler;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -28,7 +29,7 @@ import java.time.Duration;
 /// not deliver it. The consumer's request is held instead, for as long as that version delays a retry.
 public final class SendBackHandler implements Feature {
     private static final long WAIT_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int MAX_WAITING = 10_000;
+    private static final Tunable MAX_WAITING = new Tunable("SendBackHandler.MAX_WAITING", 10_000, 1);
 
     /// Parts of the shard that decide about a returned message.
     public record Sources(ShardLeadership leadership, MessageFinder finder, Timers timers, FeatureLevel level) {}
@@ -58,7 +59,7 @@ public final class SendBackHandler implements Feature {
     private void receive(Request.SendBack request, Exchange exchange) {
         boolean isRetriedAtOnce =
                 sources.timers.limits().retryDelay().filter(Duration::isZero).isPresent();
-        if (mayWaitInLog() || isRetriedAtOnce || waiting >= MAX_WAITING) {
+        if (mayWaitInLog() || isRetriedAtOnce || waiting >= context.tuned(MAX_WAITING)) {
             sendBack(request, exchange);
             return;
         }

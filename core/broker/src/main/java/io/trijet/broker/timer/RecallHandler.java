@@ -47,7 +47,7 @@ public final class RecallHandler implements Feature {
         this.context = context;
         this.timers = timers;
         this.keys = keys;
-        writer = new TimerWriter(log, () -> {});
+        writer = new TimerWriter(log, () -> {}, context.tuning());
         leadership = log.leadership();
     }
 

@@ -4,6 +4,7 @@ package io.trijet.broker.timer;
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.view.SummedGauges;
 import io.trijet.environment.Lane;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.BrokerMetric;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// Owned by the shard's lane. Works in small steps that yield, with a bounded number of deliveries in flight, so a
 /// million messages that are due at once do not starve other work.
 public final class TimerDelivery implements Feature {
-    private static final int STEP_COUNT = 32;
+    private static final Tunable STEP_COUNT = new Tunable("TimerDelivery.STEP_COUNT", 32, 1);
     private static final long SHORTEST_WAIT_MILLIS = 1;
     /// A change of the wall clock, or any other change without a notification, is noticed within this time.
     private static final long LONGEST_WAIT_MILLIS = 1000;
@@ -63,7 +64,7 @@ public final class TimerDelivery implements Feature {
         this.log = log.log();
         this.gauges = gauges;
         this.traffic = traffic;
-        writer = new TimerWriter(log, this::wake);
+        writer = new TimerWriter(log, this::wake, context.tuning());
         roller = new TimerRoller(context, log.log(), timers.index(), writer);
     }
 
@@ -125,7 +126,7 @@ public final class TimerDelivery implements Feature {
 
     private void deliver() throws IOException {
         long now = timers.clock().wallMillis();
-        if (!writer.isFull() && !deliver(timers.index().take(now, STEP_COUNT))) {
+        if (!writer.isFull() && !deliver(timers.index().take(now, context.tuned(STEP_COUNT)))) {
             waitLonger();
             return;
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
 
+import io.trijet.environment.Tunable;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.Log;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// The leader advances the start of the log only once the copies are safe. It scans all timers for a quarter of the log
 /// at a time, so this is rare. Owned by the shard's lane.
 final class TimerRoller {
-    private static final int STEP_ENTRIES = 1024;
-    private static final int STEP_COPIES = 32;
+    private static final Tunable STEP_ENTRIES = new Tunable("TimerRoller.STEP_ENTRIES", 1024, 1);
+    private static final Tunable STEP_COPIES = new Tunable("TimerRoller.STEP_COPIES", 32, 1);
     private static final int SHARE = 4;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -80,8 +81,8 @@ final class TimerRoller {
     }
 
     private boolean copySome(TimerScan from) throws IOException {
-        if (found.isEmpty() && !from.isOver()) found.addAll(from.next(STEP_ENTRIES));
-        for (int copied = 0; copied < STEP_COPIES && !found.isEmpty() && !writer.isFull(); copied++)
+        if (found.isEmpty() && !from.isOver()) found.addAll(from.next(context.tuned(STEP_ENTRIES)));
+        for (int copied = 0; copied < context.tuned(STEP_COPIES) && !found.isEmpty() && !writer.isFull(); copied++)
             if (!copy(found.remove(), from)) return false;
         return true;
     }

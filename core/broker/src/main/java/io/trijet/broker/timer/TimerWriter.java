@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.PropertyNames;
@@ -19,19 +21,23 @@ import java.util.Optional;
 /// Reads pending delayed messages from the log and appends the records that end their wait. Bounds the number in
 /// flight. Owned by the shard's lane.
 final class TimerWriter {
-    private static final int MAX_COUNT = 2048;
-    private static final long MAX_BYTES = 16L << 20;
+    private static final Tunable MAX_COUNT = new Tunable("TimerWriter.MAX_COUNT", 2048, 1);
+    private static final Tunable MAX_BYTES = new Tunable("TimerWriter.MAX_BYTES", 16 << 20, 1);
     /// What other records find when the disk is full and waiting messages are written once more.
     private static final long LEFT_BYTES = 1L << 20;
 
     private final TimerLog log;
     private final MessageWriter writer;
     private final Runnable whenRoom;
+    private final int maxCount;
+    private final int maxBytes;
     private int count;
     private long bytes;
 
     /// `whenRoom` is called when an append in flight completes.
-    TimerWriter(TimerLog log, Runnable whenRoom) {
+    TimerWriter(TimerLog log, Runnable whenRoom, Tuning tuning) {
+        maxBytes = tuning.get(MAX_BYTES);
+        maxCount = tuning.get(MAX_COUNT);
         this.log = log;
         writer = log.writer();
         this.whenRoom = whenRoom;
@@ -43,7 +49,7 @@ final class TimerWriter {
     }
 
     boolean isFull() {
-        return count >= MAX_COUNT || bytes >= MAX_BYTES;
+        return count >= maxCount || bytes >= maxBytes;
     }
 
     /// Empty if the log no longer has the message, or if it is damaged and may be repaired.

@@ -2,6 +2,7 @@
 package io.trijet.broker.transaction;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -29,9 +30,9 @@ import java.util.ArrayDeque;
 /// rejected, or lost in a crash, is resolved by the next check.
 final class EndTransactionHandler implements Feature {
     /// Decisions that wait for the index at most; one more is left to the next check.
-    static final int MAX_WAITING = 10_000;
+    static final Tunable MAX_WAITING = new Tunable("EndTransactionHandler.MAX_WAITING", 10_000, 1);
 
-    private static final int STEP = 50;
+    private static final Tunable STEP = new Tunable("EndTransactionHandler.STEP", 50, 1);
 
     private record Decision(Request.EndTransaction request, long halfPosition, Exchange exchange) {}
 
@@ -40,11 +41,13 @@ final class EndTransactionHandler implements Feature {
     private final PendingTransactions pending;
     private final TransactionLog decisions;
     private final ShardLeadership leadership;
+    private final int maxWaiting;
     /// In the order they came.
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
     private boolean isPosted;
 
     EndTransactionHandler(ShardContext context, Transactions.Parts parts, TransactionLog decisions) {
+        maxWaiting = context.tuned(MAX_WAITING);
         this.context = context;
         this.parts = parts;
         this.decisions = decisions;
@@ -82,10 +85,9 @@ final class EndTransactionHandler implements Feature {
                 || position >= parts.log().end()) {
             var why = "there is no message at physical offset " + request.physicalOffset();
             reject(exchange, Response.reject(ResponseCode.SYSTEM_ERROR, why));
-        } else if (waiting.size() >= MAX_WAITING) {
+        } else if (waiting.size() >= maxWaiting) {
             exchange.reject(
-                    ResponseCode.SYSTEM_BUSY,
-                    MAX_WAITING + " decisions are pending; the producer will be checked back");
+                    ResponseCode.SYSTEM_BUSY, maxWaiting + " decisions are pending; the producer will be checked back");
         } else {
             waiting.addLast(new Decision(request, position, exchange));
             if (waiting.size() == 1) decideSome();
@@ -108,7 +110,7 @@ final class EndTransactionHandler implements Feature {
 
     /// The producer may decide before the index has the half message.
     private void decideSome() {
-        for (int i = 0; i < STEP && isNextReady(); i++) {
+        for (int i = 0; i < context.tuned(STEP) && isNextReady(); i++) {
             var decision = waiting.removeFirst();
             decision.exchange.guard(() -> decide(decision));
         }

@@ -3,6 +3,7 @@ package io.trijet.broker.transaction;
 
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.view.SummedGauges;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
@@ -20,13 +21,14 @@ import java.util.Iterator;
 /// log, so the next leader continues the count. For a limited time, a check does not count if no producer is connected
 /// that is known to answer it.
 final class TransactionChecker implements Feature {
-    private static final int STEP_LOOKED_AT = 1000;
-    private static final int STEP_READ = 20;
-    private static final long STEP_READ_BYTES = 256 << 10;
+    private static final Tunable STEP_LOOKED_AT = new Tunable("TransactionChecker.STEP_LOOKED_AT", 1000, 1);
+    private static final Tunable STEP_READ = new Tunable("TransactionChecker.STEP_READ", 20, 1);
+    private static final Tunable STEP_READ_BYTES = new Tunable("TransactionChecker.STEP_READ_BYTES", 256 << 10, 1);
     /// What producers are asked within one second at most.
-    private static final int ROUND_READ = 1000;
+    private static final Tunable ROUND_READ = new Tunable("TransactionChecker.ROUND_READ", 1000, 16);
 
-    private static final long ROUND_READ_BYTES = 16 << 20;
+    private static final Tunable ROUND_READ_BYTES =
+            new Tunable("TransactionChecker.ROUND_READ_BYTES", 16 << 20, 65_536);
 
     private final PendingTransactions pending;
     private final TransactionLog decisions;
@@ -62,8 +64,10 @@ final class TransactionChecker implements Feature {
     }
 
     private void lookOn() {
-        if (!decisions.isReady() || !lookAtSome() || readCount >= ROUND_READ || readBytes >= ROUND_READ_BYTES)
-            left = Collections.emptyIterator();
+        if (!decisions.isReady()
+                || !lookAtSome()
+                || readCount >= context.tuned(ROUND_READ)
+                || readBytes >= context.tuned(ROUND_READ_BYTES)) left = Collections.emptyIterator();
         if (left.hasNext()) context.lane().yieldThen(this::lookOn);
     }
 
@@ -74,7 +78,7 @@ final class TransactionChecker implements Feature {
         long stepBytes = 0;
         var due = new ArrayList<PendingTransaction>();
         var messages = new ArrayList<StoredMessage>();
-        for (int i = 0; i < STEP_LOOKED_AT && left.hasNext(); i++) {
+        for (int i = 0; i < context.tuned(STEP_LOOKED_AT) && left.hasNext(); i++) {
             var transaction = pending.undecided(left.next().position());
             if (transaction == null || transaction.dueNanos() - now > 0) continue;
             // Damaged ones are counted, too: they may be repaired, or never.
@@ -89,7 +93,8 @@ final class TransactionChecker implements Feature {
                 half.map(message -> HalfMessages.counted(message, transaction.checks() + 1))
                         .ifPresent(messages::add);
             }
-            if (Math.max(due.size(), messages.size()) >= STEP_READ || stepBytes >= STEP_READ_BYTES) break;
+            if (Math.max(due.size(), messages.size()) >= context.tuned(STEP_READ)
+                    || stepBytes >= context.tuned(STEP_READ_BYTES)) break;
         }
         readBytes += stepBytes;
         if (!due.isEmpty() && !decisions.countChecks(due)) return false;

@@ -2,6 +2,7 @@
 package io.trijet.broker.backup;
 
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
@@ -30,6 +31,7 @@ final class CommandMachine {
                             Duration.ofHours(1).toNanos());
                     if (!machine.isUp()) throw new CompletionException(new IOException("the process has ended"));
                 },
-                () -> {});
+                () -> {},
+                Tuning.STANDARD);
     }
 }

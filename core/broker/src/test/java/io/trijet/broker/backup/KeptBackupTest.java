@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
 import io.trijet.storage.Log;
@@ -143,7 +144,7 @@ final class KeptBackupTest {
     }
 
     private void restore(List<Long> files, long start, long end) throws IOException {
-        new KeptRestore(backup, restored, KeyReader.NONE).write(files, start, end);
+        new KeptRestore(backup, restored, KeyReader.NONE, Tuning.STANDARD).write(files, start, end);
     }
 
     private List<Long> restoredRecords() throws IOException {

@@ -4,6 +4,7 @@ package io.trijet.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.group.LockRenewals.LockKey;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashSet;
 import java.util.Set;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class LockRenewalsTest {
     private final Set<LockKey> locked = new HashSet<>();
-    private final LockRenewals renewals = new LockRenewals(locked::contains);
+    private final LockRenewals renewals = new LockRenewals(locked::contains, Tuning.STANDARD);
 
     @Test
     void an_owner_that_has_not_asked_yet_counts_from_the_beginning_of_the_leadership() {
@@ -25,17 +26,17 @@ final class LockRenewalsTest {
 
     @Test
     void groups_that_are_made_and_deleted_for_ever_leave_nothing_behind() {
-        for (int i = 0; i < 10 * LockRenewals.MIN_KEPT; i++) {
+        for (int i = 0; i < 10 * LockRenewals.MIN_KEPT.standard(); i++) {
             locked.add(key(i));
             renewals.renew(key(i), i);
             locked.remove(key(i));
         }
-        assertThat(renewals.count()).isLessThanOrEqualTo(LockRenewals.MIN_KEPT);
+        assertThat(renewals.count()).isLessThanOrEqualTo(LockRenewals.MIN_KEPT.standard());
     }
 
     @Test
     void what_is_locked_is_kept_however_much_that_is() {
-        int count = 10 * LockRenewals.MIN_KEPT;
+        int count = 10 * LockRenewals.MIN_KEPT.standard();
         for (int i = 0; i < count; i++) {
             locked.add(key(i));
             renewals.renew(key(i), i);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.WaitingCaller;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
 import io.trijet.storage.LogIdentity;
@@ -89,7 +90,7 @@ final class ChecksumRunsTest {
         machine.lane("group").run(() -> {
             try {
                 var log = log();
-                work.on(log, new ChecksumRuns(log, log::writtenEnd, machine.lane("group")));
+                work.on(log, new ChecksumRuns(log, log::writtenEnd, machine.lane("group"), Tuning.STANDARD));
             } catch (IOException e) {
                 throw new AssertionError(e);
             }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PopMemoryTest {
     private static final int BODY_BYTES = 256 << 10;
     /// So many fill the memory.
-    private static final int AT_ONCE = (int) (PopMemory.MAX_BYTES / BODY_BYTES);
+    private static final int AT_ONCE = (int) (PopMemory.MAX_BYTES.standard() / BODY_BYTES);
 
     private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
 
@@ -29,7 +29,7 @@ final class PopMemoryTest {
         world.createTopic("T", 1);
         var consumer = new PoppingClient(world, "g");
         consumer.popBodies("T");
-        var pops = IntStream.range(0, 2 * WaitingPops.MAX_SENT_ON + 1)
+        var pops = IntStream.range(0, 2 * WaitingPops.MAX_SENT_ON.standard() + 1)
                 .mapToObj(_ -> consumer.post(consumer.request("T").add("pollTime", 20_000)))
                 .toList();
         world.settle();

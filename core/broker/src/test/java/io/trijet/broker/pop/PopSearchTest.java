@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /// The work that a pop causes is done in bounded steps, and still gets done.
 final class PopSearchTest {
-    private static final int STEP_MESSAGES = StepBudget.ITEMS + 32;
-    private static final int STEP_BYTES = StepBudget.BYTES + (256 << 10);
+    private static final int STEP_MESSAGES = StepBudget.ITEMS.standard() + 32;
+    private static final int STEP_BYTES = StepBudget.BYTES.standard() + (256 << 10);
     private static final String NORTH = "region = 'north'";
     private static final String OF_NORTH = "TAGS\u0001north\u0002region\u0001north\u0002";
 

@@ -76,12 +76,12 @@ final class SqlPullTest {
 
     @Test
     void a_consumer_that_nothing_matches_for_goes_on_past_all_of_it() {
-        for (int i = 0; i < FilteredMessages.STEP_MESSAGES + 50; i++) send("cheap", 1, "eu");
+        for (int i = 0; i < FilteredMessages.STEP_MESSAGES.standard() + 50; i++) send("cheap", 1, "eu");
 
         var answer = ask(0);
 
         assertThat(answer.code()).isEqualTo(ResponseCode.PULL_RETRY_IMMEDIATELY);
-        assertThat(number(answer, "nextBeginOffset")).isEqualTo(FilteredMessages.STEP_MESSAGES + 50);
+        assertThat(number(answer, "nextBeginOffset")).isEqualTo(FilteredMessages.STEP_MESSAGES.standard() + 50);
     }
 
     @Test
@@ -90,13 +90,13 @@ final class SqlPullTest {
         for (int i = 0; i < 12; i++) world.sendBatch("T", 0, batch);
 
         long max = Limit.MAX_PULL_SCANNED.standard();
-        assertThat(number(ask(0), "nextBeginOffset")).isBetween(max, max + FilteredMessages.STEP_MESSAGES);
+        assertThat(number(ask(0), "nextBeginOffset")).isBetween(max, max + FilteredMessages.STEP_MESSAGES.standard());
         assertThat(number(ask(18_000 - max), "nextBeginOffset")).isEqualTo(18_000);
     }
 
     @Test
     void a_match_behind_many_steps_is_found_by_one_pull() {
-        var large = String.join("", Collections.nCopies(FilteredMessages.STEP_BYTES / 4, "x"));
+        var large = String.join("", Collections.nCopies(FilteredMessages.STEP_BYTES.standard() / 4, "x"));
         for (int i = 0; i < 20; i++) send(large, 1, "eu");
         send("dear", 100, "eu");
 

@@ -96,7 +96,8 @@ public final class NodeClock implements Clock {
                 environment.randomness(),
                 environment.meter(),
                 environment.objects(),
-                environment.memory());
+                environment.memory(),
+                environment.tuning());
     }
 
     /// Begins to compare with other members. Any thread, once.

@@ -61,7 +61,7 @@ public final class AppendReceiver {
         this.parts = parts;
         this.context = context;
         this.snapshot = new SnapshotReceiver(
-                parts.config().limits().checkpointBytes(), parts.store().newSpool());
+                parts.config().limits().checkpointBytes(), parts.store().newSpool(parts.tuning()));
     }
 
     public NodeId from() {
@@ -309,7 +309,7 @@ public final class AppendReceiver {
             answer(Outcome.DONE);
             return;
         }
-        if (mustWaitForRoom(piece.total() + Spool.diskBytes(piece.total()))) return;
+        if (mustWaitForRoom(piece.total() + Spool.diskBytes(piece.total(), parts.tuning()))) return;
         if (piece.link() != link || awaitsSnapshot) {
             link = piece.link();
             isAligned = false;

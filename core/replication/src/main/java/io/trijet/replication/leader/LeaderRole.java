@@ -37,7 +37,7 @@ public final class LeaderRole implements ReplicaRole {
     private final SequencedMap<NodeId, FollowerReplicator> replicators = new LinkedHashMap<>();
     private final TrailingFollowers trailing;
     private final long[] positions;
-    private final ServedWaits awaited = new ServedWaits();
+    private final ServedWaits awaited;
     private Acknowledgement acknowledgement;
     private boolean isReportingDue;
     private boolean hasEnded;
@@ -59,6 +59,7 @@ public final class LeaderRole implements ReplicaRole {
         this.acknowledgement = needsReplica() ? Acknowledgement.STORED_ONLY : Acknowledgement.WHEN_SAFE;
         for (var member : others) replicators.put(member, to(member));
         this.trailing = new TrailingFollowers(replicators.values(), rule);
+        awaited = new ServedWaits(parts.tuning());
     }
 
     private FollowerReplicator to(NodeId member) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.ArrayDeque;
 
 /// Responses of a leader that wait until every live member serves the data that they refer to.
@@ -9,14 +11,19 @@ import java.util.ArrayDeque;
 /// timeout, so the oldest completes first. The data is already safe and merely not known everywhere yet, so if too many
 /// responses wait, the oldest is released immediately.
 final class ServedWaits {
-    static final int MAX = 10_000;
+    static final Tunable MAX = new Tunable("ServedWaits.MAX", 10_000, 1);
 
     private final ArrayDeque<Wait> waits = new ArrayDeque<>();
+    private final int maxCount;
+
+    ServedWaits(Tuning tuning) {
+        maxCount = tuning.get(MAX);
+    }
 
     private record Wait(long position, long deadlineNanos, Runnable then) {}
 
     void add(long position, long deadlineNanos, Runnable then) {
-        if (waits.size() == MAX) waits.remove().then.run();
+        if (waits.size() == maxCount) waits.remove().then.run();
         waits.add(new Wait(position, deadlineNanos, then));
     }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
+
 /// Decides how long the first appends of a burst wait for the rest, so that all share one fsync.
 ///
 /// Clients that wait for their acknowledgements come back in bursts. If `FROM_WRITERS` or more appends were lately
@@ -9,13 +12,14 @@ package io.trijet.replication.log;
 ///
 /// Owned by the shard's lane.
 final class BurstRule {
-    static final int FROM_WRITERS = 32;
+    static final Tunable FROM_WRITERS = new Tunable("BurstRule.FROM_WRITERS", 32, 2);
     /// After a pause of so many longest waits, the writers have left.
     static final int FORGET_AFTER_WAITS = 50;
 
     private static final long NONE = -1;
 
     private final long maxWaitNanos;
+    private final int fromWriters;
     /// The most appends that were unacknowledged at once. It decays with each fsync that sees fewer.
     private int writerCount;
     // The appends that wait for the next fsync, and since when.
@@ -31,7 +35,8 @@ final class BurstRule {
     private long timedSinceNanos;
     private long commitNanos;
 
-    BurstRule(long maxWaitNanos) {
+    BurstRule(long maxWaitNanos, Tuning tuning) {
+        fromWriters = tuning.get(FROM_WRITERS);
         this.maxWaitNanos = maxWaitNanos;
     }
 
@@ -43,7 +48,7 @@ final class BurstRule {
 
     /// Until when the pending appends wait for others; `nowNanos` if no others are expected.
     long waitUntil(long nowNanos) {
-        boolean expectsMore = writerCount >= FROM_WRITERS && pendingCount < writerCount;
+        boolean expectsMore = writerCount >= fromWriters && pendingCount < writerCount;
         return expectsMore ? pendingSinceNanos + commitNanos / 2 : nowNanos;
     }
 

@@ -4,6 +4,8 @@ package io.trijet.replication.log;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane.
 final class GroupCommit {
-    static final int GATHER_FROM_BYTES = 8 * 1024;
-    static final int ENOUGH_BYTES = 64 * 1024;
+    static final Tunable GATHER_FROM_BYTES = new Tunable("GroupCommit.GATHER_FROM_BYTES", 8 * 1024, 1);
+    static final Tunable ENOUGH_BYTES = new Tunable("GroupCommit.ENOUGH_BYTES", 64 * 1024, 1);
 
     private final Log log;
     private final Lane lane;
@@ -32,6 +34,8 @@ final class GroupCommit {
     private final Runnable whenGathered;
     private final Consumer<IOException> failed;
     private final BurstRule burst;
+    private final int gatherFromBytes;
+    private final int enoughBytes;
     private long asked;
     private long carried;
     private long beganNanos;
@@ -42,14 +46,22 @@ final class GroupCommit {
 
     /// `whenGathered` is notified when the delay has elapsed and a deferred fsync has started.
     GroupCommit(
-            Log log, Lane lane, Clock clock, long gatherNanos, Runnable whenGathered, Consumer<IOException> failed) {
+            Log log,
+            Lane lane,
+            Clock clock,
+            long gatherNanos,
+            Runnable whenGathered,
+            Consumer<IOException> failed,
+            Tuning tuning) {
+        enoughBytes = tuning.get(ENOUGH_BYTES);
+        gatherFromBytes = tuning.get(GATHER_FROM_BYTES);
         this.whenGathered = whenGathered;
         this.log = log;
         this.lane = lane;
         this.clock = clock;
         this.gatherNanos = gatherNanos;
         this.failed = failed;
-        burst = new BurstRule(gatherNanos);
+        burst = new BurstRule(gatherNanos, tuning);
         asked = log.end();
     }
 
@@ -66,8 +78,8 @@ final class GroupCommit {
         if (isStopped) return;
         long now = clock.nanos();
         long due = burst.waitUntil(now);
-        if (carried >= GATHER_FROM_BYTES) due = Math.max(due, beganNanos + gatherNanos);
-        if (!leads || log.end() - asked >= ENOUGH_BYTES || due <= now) {
+        if (carried >= gatherFromBytes) due = Math.max(due, beganNanos + gatherNanos);
+        if (!leads || log.end() - asked >= enoughBytes || due <= now) {
             fsync();
         } else if (timer == null || due != dueNanos) {
             if (timer != null) timer.cancel();

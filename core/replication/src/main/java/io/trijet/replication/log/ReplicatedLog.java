@@ -7,6 +7,7 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.FlushMode;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// more.
 public final class ReplicatedLog {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedLog.class);
-    private static final int SCAN_BYTES = 1 << 20;
+    private static final Tunable SCAN_BYTES = new Tunable("ReplicatedLog.SCAN_BYTES", 1 << 20, 64);
 
     private final String shard;
     private final Log log;
@@ -53,6 +54,7 @@ public final class ReplicatedLog {
     private final ReplicatedState state;
     private final GroupCommit commit;
     private final FsyncTimer fsyncs;
+    private final int scanBytes;
     /// Both are there from `start` on.
     private Replication.@Nullable Listener listener;
     private @Nullable Pass pass;
@@ -84,6 +86,7 @@ public final class ReplicatedLog {
     }
 
     public ReplicatedLog(ReplicationParts parts, HardStateStore store) {
+        scanBytes = parts.environment().tuning().get(SCAN_BYTES);
         Environment environment = parts.environment();
         shard = parts.shard();
         log = parts.log();
@@ -95,10 +98,16 @@ public final class ReplicatedLog {
         checkpoints = parts.checkpoints();
         state = new ReplicatedState(this, parts, store);
         commit = new GroupCommit(
-                log, lane, environment.clock(), config.pace().gather().toNanos(), this::shipGathered, this::fail);
+                log,
+                lane,
+                environment.clock(),
+                config.pace().gather().toNanos(),
+                this::shipGathered,
+                this::fail,
+                environment.tuning());
         fsyncs = new FsyncTimer(environment.clock(), parts.sites()::fsynced);
         isAlone = parts.membership().others().isEmpty();
-        history = new LeadershipHistory(environment.clock(), parts.membership().self());
+        history = new LeadershipHistory(environment.clock(), parts.membership().self(), environment.tuning());
         watch = new DiskStallDetector(
                 config.pace().stall().toNanos(), config.pace().heartbeat().toNanos());
     }
@@ -388,7 +397,7 @@ public final class ReplicatedLog {
         long messages = 0;
         long next = position;
         while (next < log.end()) {
-            try (var view = log.view(next, SCAN_BYTES)) {
+            try (var view = log.view(next, scanBytes)) {
                 var records = RecordReader.verifying(view.bytes(), next);
                 while (records.next())
                     if (records.kind() == RecordKind.MESSAGES) messages += checkpoints.messagesIn(records.payload());

@@ -4,6 +4,7 @@ package io.trijet.replication.member;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.log.ReplicatedLog;
@@ -20,4 +21,5 @@ public record MemberParts(
         CheckpointSource checkpoints,
         Lane lane,
         Clock clock,
-        Meter meter) {}
+        Meter meter,
+        Tuning tuning) {}

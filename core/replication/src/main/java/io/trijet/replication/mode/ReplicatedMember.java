@@ -105,7 +105,17 @@ abstract class ReplicatedMember
         detector = given.detector();
         local = new ReplicatedLog(given, store);
         channel = new MemberChannel(shard, membership, mode, config.flush(), given.level(), environment);
-        parts = new MemberParts(shard, local, store, channel, config, given.checkpoints(), lane, clock, meter);
+        parts = new MemberParts(
+                shard,
+                local,
+                store,
+                channel,
+                config,
+                given.checkpoints(),
+                lane,
+                clock,
+                meter,
+                given.environment().tuning());
         handshakes = new PeerHandshakes(membership, store, local, channel, environment.randomness(), this);
         rollback = new RollbackDetector(mode, given, parts, this);
         repair = new RangeRepair(membership, parts, handshakes, this);

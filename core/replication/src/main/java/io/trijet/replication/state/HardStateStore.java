@@ -3,6 +3,7 @@ package io.trijet.replication.state;
 
 import io.trijet.consensus.HardState;
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.wire.BigEndianReader;
 import io.trijet.replication.wire.BigEndianWriter;
 import io.trijet.replication.wire.MalformedMemberMessageException;
@@ -182,8 +183,8 @@ public final class HardStateStore {
     }
 
     /// For a snapshot that is being received.
-    public Spool newSpool() {
-        return new Spool(disk);
+    public Spool newSpool(Tuning tuning) {
+        return new Spool(disk, tuning);
     }
 
     public void saveSnapshot(Snapshot snapshot) throws IOException {

@@ -3,12 +3,13 @@ package io.trijet.replication.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ServedWaitsTest {
-    private final ServedWaits waits = new ServedWaits();
+    private final ServedWaits waits = new ServedWaits(Tuning.STANDARD);
     private final List<String> heard = new ArrayList<>();
 
     @Test
@@ -37,12 +38,12 @@ final class ServedWaitsTest {
 
     @Test
     void as_many_wait_as_may_and_one_more_lets_the_oldest_go() {
-        for (int i = 0; i < ServedWaits.MAX; i++) {
+        for (int i = 0; i < ServedWaits.MAX.standard(); i++) {
             int number = i;
             waits.add(i, 1, () -> heard.add("wait " + number));
         }
         assertThat(heard).isEmpty();
-        waits.add(ServedWaits.MAX, 1, () -> heard.add("one more"));
+        waits.add(ServedWaits.MAX.standard(), 1, () -> heard.add("one more"));
         assertThat(heard).containsExactly("wait 0");
     }
 }

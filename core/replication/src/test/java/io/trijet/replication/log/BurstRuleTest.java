@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
-import static io.trijet.replication.log.BurstRule.FROM_WRITERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import org.junit.jupiter.api.Test;
 
 final class BurstRuleTest {
+    private static final int FROM_WRITERS = BurstRule.FROM_WRITERS.standard();
     private static final long MAX_WAIT = 2_000;
 
-    private final BurstRule rule = new BurstRule(MAX_WAIT);
+    private final BurstRule rule = new BurstRule(MAX_WAIT, Tuning.STANDARD);
     private long now;
     private long end;
 

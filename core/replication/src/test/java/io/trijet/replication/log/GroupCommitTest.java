@@ -4,6 +4,7 @@ package io.trijet.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.ReplicatedShard;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
@@ -38,11 +39,13 @@ final class GroupCommitTest {
         var context = new StorageContext(node.disk().directory("g"), node.lane("g"), environment.clock(), node.meter());
         CommitLog.format(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE);
         log = CommitLog.open(context, ReplicatedShard.IDENTITY, ReplicatedShard.STORAGE, DamagePolicy.REFUSE);
-        commit = new GroupCommit(log, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add);
+        commit = new GroupCommit(
+                log, node.lane("g"), node.clock(), GATHER_NANOS, () -> gathered++, failures::add, Tuning.STANDARD);
     }
 
     private void gatherFor(Duration time) {
-        commit = new GroupCommit(log, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add);
+        commit = new GroupCommit(
+                log, node.lane("g"), node.clock(), time.toNanos(), () -> gathered++, failures::add, Tuning.STANDARD);
     }
 
     private void write(int bytes) {
@@ -68,7 +71,7 @@ final class GroupCommitTest {
 
     @Test
     void after_a_small_fsync_the_next_begins_at_once() {
-        write(GroupCommit.GATHER_FROM_BYTES - 8);
+        write(GroupCommit.GATHER_FROM_BYTES.standard() - 8);
         write(64);
         settle();
         assertThat(fsyncs()).isEqualTo(2);
@@ -77,7 +80,7 @@ final class GroupCommitTest {
 
     @Test
     void after_a_large_fsync_the_next_carries_what_was_written_in_the_meantime() {
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         for (int i = 0; i < 19; i++) {
             write(64);
             world.runFor(STEP_NANOS);
@@ -89,7 +92,7 @@ final class GroupCommitTest {
 
     @Test
     void what_is_put_off_is_shipped_when_its_fsync_begins() {
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         long fsynced = log.end();
         assertThat(commit.isPutOff(fsynced)).isFalse();
         write(64);
@@ -104,7 +107,7 @@ final class GroupCommitTest {
     void a_follower_fsyncs_at_once_what_its_leader_has_gathered() {
         leads = false;
         gatherFor(Duration.ofHours(1));
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         write(64);
         settle();
         assertThat(log.persistedEnd()).isEqualTo(log.end());
@@ -113,9 +116,9 @@ final class GroupCommitTest {
     @Test
     void once_enough_waits_nothing_waits_any_more() {
         gatherFor(Duration.ofHours(1));
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         long first = log.end();
-        write(GroupCommit.ENOUGH_BYTES - 64);
+        write(GroupCommit.ENOUGH_BYTES.standard() - 64);
         settle();
         assertThat(log.persistedEnd()).isEqualTo(first);
         write(64);
@@ -125,7 +128,7 @@ final class GroupCommitTest {
 
     @Test
     void nobody_waits_who_comes_after_the_time() {
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         settle();
         write(64);
         write(64);
@@ -135,7 +138,7 @@ final class GroupCommitTest {
 
     /// A burst of small appends that takes longer than the longest wait to become safe.
     private void slowBurst() {
-        for (int i = 0; i < BurstRule.FROM_WRITERS; i++) commit.appended();
+        for (int i = 0; i < BurstRule.FROM_WRITERS.standard(); i++) commit.appended();
         write(64);
         world.runFor(10 * GATHER_NANOS);
         commit.safe(log.end());
@@ -148,7 +151,7 @@ final class GroupCommitTest {
         commit.appended();
         write(64);
         assertThat(commit.isPutOff(first)).isTrue();
-        for (int i = 1; i < BurstRule.FROM_WRITERS; i++) commit.appended();
+        for (int i = 1; i < BurstRule.FROM_WRITERS.standard(); i++) commit.appended();
         write(64);
         assertThat(commit.isPutOff(first)).isFalse();
     }
@@ -165,7 +168,7 @@ final class GroupCommitTest {
 
     @Test
     void once_stopped_it_fsyncs_nothing_more() {
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         long fsynced = log.end();
         write(64);
         node.lane("g").run(commit::stop);
@@ -176,7 +179,7 @@ final class GroupCommitTest {
 
     @Test
     void a_disk_that_fails_while_an_fsync_is_put_off_is_reported() throws IOException {
-        write(GroupCommit.GATHER_FROM_BYTES);
+        write(GroupCommit.GATHER_FROM_BYTES.standard());
         write(64);
         node.lane("g").run(() -> {
             try {

@@ -4,6 +4,7 @@ package io.trijet.replication.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.Spool;
@@ -19,7 +20,7 @@ class SnapshotReceiverTest {
 
     private final World world = new World(1);
     private final SimulatedNode node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
-    private final SnapshotReceiver intake = new SnapshotReceiver(10, new Spool(node.disk()));
+    private final SnapshotReceiver intake = new SnapshotReceiver(10, new Spool(node.disk(), Tuning.STANDARD));
 
     private SnapshotReceiver.Taken take(int total, int offset, int bytes) throws IOException {
         var piece = new InstallSnapshot(1, 1, POINT, POINT, 0, total, offset, MemorySegment.ofArray(new byte[bytes]));

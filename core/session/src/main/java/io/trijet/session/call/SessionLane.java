@@ -3,6 +3,8 @@ package io.trijet.session.call;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.shard.request.RequestGuard;
 import java.util.concurrent.TimeUnit;
 
@@ -13,11 +15,21 @@ public final class SessionLane {
     private final Lane lane;
     private final Clock clock;
     private final RequestGuard guard;
+    private final Tuning tuning;
 
-    public SessionLane(Lane lane, Clock clock) {
+    public SessionLane(Lane lane, Clock clock, Tuning tuning) {
+        this.tuning = tuning;
         this.lane = lane;
         this.clock = clock;
         guard = RequestGuard.outsideShards(lane);
+    }
+
+    public Tuning tuning() {
+        return tuning;
+    }
+
+    public int tuned(Tunable tunable) {
+        return tuning.get(tunable);
     }
 
     public long nanos() {

@@ -4,6 +4,7 @@ package io.trijet.session.receive;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
 import io.trijet.session.call.SessionLane;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class DecompressionQueue {
 
     private static final int ASSURED_BYTES = 256 << 10;
     /// The work of one pass of the lane: a few milliseconds, like the requests of that pass.
-    private static final int PASS_BYTES = 1 << 20;
+    private static final Tunable PASS_BYTES = new Tunable("DecompressionQueue.PASS_BYTES", 1 << 20, 1);
     /// What a step counts besides.
     private static final int STEP_OVERHEAD_BYTES = 8 << 10;
     /// The messages' invisible time runs while they wait.
@@ -48,7 +49,7 @@ final class DecompressionQueue {
 
     private void pass() {
         long workBytes = 0;
-        while (workBytes < PASS_BYTES && !entries.isEmpty()) workBytes += step();
+        while (workBytes < lane.tuned(PASS_BYTES) && !entries.isEmpty()) workBytes += step();
         if (!entries.isEmpty()) lane.yieldThen(this::pass);
     }
 

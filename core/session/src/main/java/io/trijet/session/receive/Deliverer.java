@@ -28,7 +28,8 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
 
     /// Messages for a receive that is over, or whose client has given up, are released.
     void answer(Receive receive, String brokerName, Result result) {
-        if (result instanceof Result.Popped popped) convert(new ReceiveResponse(receive, brokerName, popped));
+        if (result instanceof Result.Popped popped)
+            convert(new ReceiveResponse(receive, brokerName, popped, lane.tuning()));
         else answer(receive, isNothing(result) ? NOTHING : Statuses.of(result), List.of());
     }
 

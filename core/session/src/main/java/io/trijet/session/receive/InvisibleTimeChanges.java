@@ -4,6 +4,7 @@ package io.trijet.session.receive;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Result;
 import io.trijet.session.call.BrokerRequests;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
 /// consumers can be due in the same second, and a request takes several times the memory of a held message. Owned by
 /// the session lane.
 final class InvisibleTimeChanges {
-    static final int MAX_IN_FLIGHT = 512;
+    static final Tunable MAX_IN_FLIGHT = new Tunable("InvisibleTimeChanges.MAX_IN_FLIGHT", 512, 2);
     /// A change fails if it has waited so long, which is before its message is due again.
     private static final long MAX_WAIT_NANOS = HeldMessages.NEXT_NANOS / 2;
 
@@ -49,7 +50,7 @@ final class InvisibleTimeChanges {
     }
 
     private void submitWaiting() {
-        while (inFlightCount < MAX_IN_FLIGHT && !waiting.isEmpty()) {
+        while (inFlightCount < lane.tuned(MAX_IN_FLIGHT) && !waiting.isEmpty()) {
             var change = waiting.remove();
             memory.release(CHANGE_BYTES);
             if (lane.nanos() - change.deadlineNanos > 0) change.then.accept(LATE);

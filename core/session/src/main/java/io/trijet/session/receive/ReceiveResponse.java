@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.grpc.wire.Message;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.message.MessageCodec;
@@ -14,7 +16,7 @@ import java.util.List;
 /// lane.
 final class ReceiveResponse {
     /// Inflated bytes after which a step ends.
-    private static final int STEP_BYTES = 256 << 10;
+    private static final Tunable STEP_BYTES = new Tunable("ReceiveResponse.STEP_BYTES", 256 << 10, 1);
     /// A decoded message and its handle.
     private static final int MESSAGE_BYTES = 512;
 
@@ -24,8 +26,10 @@ final class ReceiveResponse {
     private final List<UnackedMessage> unacked = new ArrayList<>();
     private final List<Message> converted = new ArrayList<>();
     private final BodyDecompressor bodies = new BodyDecompressor();
+    private final int stepBytes;
 
-    ReceiveResponse(Receive receive, String brokerName, Result.Popped popped) {
+    ReceiveResponse(Receive receive, String brokerName, Result.Popped popped, Tuning tuning) {
+        stepBytes = tuning.get(STEP_BYTES);
         this.receive = receive;
         storedBytes = popped.bytes();
         stored = popped.messages().stream()
@@ -70,7 +74,7 @@ final class ReceiveResponse {
 
     /// Converts at least one more message, and all if none is compressed.
     void step() {
-        int endBytes = bodies.inflatedBytes() + STEP_BYTES;
+        int endBytes = bodies.inflatedBytes() + stepBytes;
         while (!isComplete() && bodies.inflatedBytes() < endBytes) {
             int next = converted.size();
             var message = Messages.toClient(stored.get(next), receive.topic(), bodies);

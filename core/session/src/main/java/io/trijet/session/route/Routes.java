@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.route;
 
+import io.trijet.environment.Tunable;
 import io.trijet.grpc.wire.Broker;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Endpoints;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
 /// know the leader. Behind a load balancer, every queue has the address that the client was configured with.
 public final class Routes {
     private static final long FRESH_NANOS = 2_000_000_000L;
-    private static final int MAX_KEPT = 10_000;
+    private static final Tunable MAX_KEPT = new Tunable("Routes.MAX_KEPT", 10_000, 1);
 
     /// As a queue id: all queues of the broker name.
     private static final int ALL_QUEUES = -1;
@@ -124,7 +125,7 @@ public final class Routes {
 
     private Found remember(String topic, Result.Routed routed) {
         var queues = routed.route().queues();
-        if (known.size() >= MAX_KEPT) known.clear();
+        if (known.size() >= lane.tuned(MAX_KEPT)) known.clear();
         var found = queues.isEmpty()
                 ? Found.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, "topic " + topic + " has no queues"))
                 : new Found(Statuses.OK, queues, KeyPlacement.of(routed));

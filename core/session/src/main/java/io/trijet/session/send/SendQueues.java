@@ -3,6 +3,7 @@ package io.trijet.session.send;
 
 import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tunable;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.SendMessageResponse;
@@ -35,7 +36,7 @@ public final class SendQueues {
     private static final int CALL_BYTES = 1 << 10;
 
     /// Calls begun or rejected in one task.
-    private static final int STEP_CALLS = 256;
+    private static final Tunable STEP_CALLS = new Tunable("SendQueues.STEP_CALLS", 256, 1);
 
     private final SessionLane lane;
     private final InFlightLimit limit;
@@ -46,7 +47,7 @@ public final class SendQueues {
 
     public SendQueues(SessionLane lane, Environment environment) {
         this.lane = lane;
-        limit = new InFlightLimit(environment.clock(), environment.memory());
+        limit = new InFlightLimit(environment.clock(), environment.memory(), environment.tuning());
         meter = environment.meter();
     }
 
@@ -120,7 +121,7 @@ public final class SendQueues {
 
         private void resume() {
             isResumeDue = false;
-            for (int left = STEP_CALLS; left > 0 && !waiting.isEmpty() && window.isOpen(); left--) {
+            for (int left = lane.tuned(STEP_CALLS); left > 0 && !waiting.isEmpty() && window.isOpen(); left--) {
                 var next = waiting.pollFirstEntry().getValue();
                 if (next.call.isRunningOut()) shed(next.call);
                 else begin(next);

@@ -2,6 +2,8 @@
 package io.trijet.shard.activity;
 
 import io.trijet.environment.Clock;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.NodeActivity;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,7 @@ public final class NodeEvents {
     /// Events that read the same are one if they lie so close.
     public static final long SAME_WITHIN_MILLIS = 5_000;
 
-    static final int MAX_EVENTS = 500;
+    static final Tunable MAX_EVENTS = new Tunable("NodeEvents.MAX_EVENTS", 500, 1);
     static final int MAX_CHARS = 500;
 
     /// What an event is about.
@@ -31,8 +33,10 @@ public final class NodeEvents {
     private final Clock clock;
     private final long startedMillis;
     private final AtomicReference<List<NodeActivity.Event>> events = new AtomicReference<>(List.of());
+    private final int maxEvents;
 
-    public NodeEvents(Clock clock) {
+    public NodeEvents(Clock clock, Tuning tuning) {
+        maxEvents = tuning.get(MAX_EVENTS);
         this.clock = clock;
         startedMillis = clock.wallMillis();
     }
@@ -52,7 +56,7 @@ public final class NodeEvents {
         events.updateAndGet(before -> {
             if (!before.isEmpty() && repeats(before.getLast(), atMillis, text, who)) return before;
             long number = before.isEmpty() ? 1 : before.getLast().number() + 1;
-            var after = new ArrayList<>(before.subList(before.size() < MAX_EVENTS ? 0 : 1, before.size()));
+            var after = new ArrayList<>(before.subList(before.size() < maxEvents ? 0 : 1, before.size()));
             after.add(new NodeActivity.Event(
                     number, atMillis, kind.name().toLowerCase(Locale.ROOT), cut(text), cut(who)));
             return after;

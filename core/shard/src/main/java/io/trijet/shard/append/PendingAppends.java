@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -10,21 +12,26 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Invariant: ends and deadlines never decrease from head to tail. Takes three
 /// array cells per record.
 public final class PendingAppends {
-    private static final int FIRST_CAPACITY = 1024;
+    private static final Tunable FIRST_CAPACITY = new Tunable("PendingAppends.FIRST_CAPACITY", 1024, 1);
 
     private final int maxCount;
     private final long maxBytes;
-    private long[] ends = new long[FIRST_CAPACITY];
-    private long[] deadlines = new long[FIRST_CAPACITY];
-    private int[] sizes = new int[FIRST_CAPACITY];
-    private @Nullable AppendListener[] waiters = new AppendListener[FIRST_CAPACITY];
+    private long[] ends;
+    private long[] deadlines;
+    private int[] sizes;
+    private @Nullable AppendListener[] waiters;
     private int head;
     private int count;
     private long bytes;
 
-    public PendingAppends(int maxCount, long maxBytes) {
+    public PendingAppends(int maxCount, long maxBytes, Tuning tuning) {
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
+        int capacity = tuning.get(FIRST_CAPACITY);
+        ends = new long[capacity];
+        deadlines = new long[capacity];
+        sizes = new int[capacity];
+        waiters = new AppendListener[capacity];
     }
 
     /// False if another record of this size would exceed a limit. A single one always fits.

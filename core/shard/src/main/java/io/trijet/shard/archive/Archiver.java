@@ -296,7 +296,7 @@ public final class Archiver {
         var archived = sources.machine.state().archived();
         var files = sources.archive.unserved(sources.queues.topicStarts()).stream()
                 .flatMap(end -> Stream.ofNullable(archived.get(end)))
-                .limit(ObjectDeleter.MAX_OBJECTS)
+                .limit(context.tuned(ObjectDeleter.MAX_OBJECTS))
                 .toList();
         if (files.isEmpty()) return;
         logger.info("archived messages expired broker={} files={}", context.name(), files.size());

@@ -2,6 +2,7 @@
 package io.trijet.shard.archive;
 
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -25,7 +26,7 @@ final class ObjectDeleter {
     private static final Logger logger = LoggerFactory.getLogger(ObjectDeleter.class);
 
     /// Objects in one round of deletions, and in one record.
-    static final int MAX_OBJECTS = 100;
+    static final Tunable MAX_OBJECTS = new Tunable("ObjectDeleter.MAX_OBJECTS", 100, 1);
 
     private final ShardContext context;
     private final StateMachine machine;
@@ -77,7 +78,7 @@ final class ObjectDeleter {
                 .filter(released -> isPastGrace(released.getValue()))
                 .map(Map.Entry::getKey)
                 .filter(object -> safe.releasedObjects().containsKey(object) && !needed.contains(object))
-                .limit(MAX_OBJECTS)
+                .limit(context.tuned(MAX_OBJECTS))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.Tunable;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
@@ -21,15 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// is written in small steps, whatever its size, while the shard continues. A large one is never on the heap.
 public final class Checkpointer {
     /// Written before the lane looks at what else there is: well under a millisecond.
-    private static final int STEP_ELEMENTS = 500;
+    private static final Tunable STEP_ELEMENTS = new Tunable("Checkpointer.STEP_ELEMENTS", 500, 1);
 
     /// What is encoded before it moves to the spool.
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final Tunable PIECE_BYTES = new Tunable("Checkpointer.PIECE_BYTES", 256 << 10, 1);
 
-    private static final int FIRST_BYTES = 1024;
+    private static final Tunable FIRST_BYTES = new Tunable("Checkpointer.FIRST_BYTES", 1024, 1);
 
     private final ShardContext context;
     private final Sources sources;
+    private final int pieceBytes;
     private long lastPosition;
     private long lastNanos;
 
@@ -48,6 +50,7 @@ public final class Checkpointer {
             Housekeeping housekeeping) {}
 
     public Checkpointer(ShardContext context, Sources sources) {
+        pieceBytes = context.tuned(PIECE_BYTES);
         this.context = context;
         this.sources = sources;
         this.lastNanos = context.clock().nanos();
@@ -87,7 +90,7 @@ public final class Checkpointer {
                 sources.appender.newestTimestamp(),
                 sources.housekeeping.wantedStart(),
                 sources.queues.allRanges(),
-                FIRST_BYTES);
+                context.tuned(FIRST_BYTES));
         writing = writer;
         goOn(writer, sources.checkpoints.newSpool(), position);
     }
@@ -105,10 +108,10 @@ public final class Checkpointer {
     /// False once the checkpoint is saved or put off.
     private boolean step(SnapshotWriter writer, Spool spool, long position) throws IOException {
         boolean isWhole = false;
-        for (int i = 0; i < STEP_ELEMENTS && !isWhole && writer.bufferedBytes() < PIECE_BYTES; i++)
+        for (int i = 0; i < context.tuned(STEP_ELEMENTS) && !isWhole && writer.bufferedBytes() < pieceBytes; i++)
             isWhole = writer.writeSome(1);
-        if (!isWhole && writer.bufferedBytes() < PIECE_BYTES) return true;
-        long onDisk = Spool.diskBytes(spool.size() + writer.bufferedBytes());
+        if (!isWhole && writer.bufferedBytes() < pieceBytes) return true;
+        long onDisk = Spool.diskBytes(spool.size() + writer.bufferedBytes(), context.tuning());
         if (onDisk > 0 && sources.checkpoints.isPutOff(onDisk)) return false;
         writer.moveTo(spool);
         if (isWhole) save(position, spool);

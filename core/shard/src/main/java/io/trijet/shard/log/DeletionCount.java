@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.request.RequestGuard;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// kept longer than the log lose none. Runs on the shard's lane, a few queues at a time.
 public final class DeletionCount implements DeletionForecasts.Forecast {
     private static final Logger logger = LoggerFactory.getLogger(DeletionCount.class);
-    private static final int QUEUES_PER_STEP = 16;
+    private static final Tunable QUEUES_PER_STEP = new Tunable("DeletionCount.QUEUES_PER_STEP", 16, 1);
 
     private final ShardContext context;
     private final ClusterRetention cluster;
@@ -75,7 +76,8 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
         if (!log.isOpen()) return;
         try {
             long count = before;
-            for (int i = 0; i < QUEUES_PER_STEP && left.hasNext(); i++) count += count(query, left.next());
+            for (int i = 0; i < context.tuned(QUEUES_PER_STEP) && left.hasNext(); i++)
+                count += count(query, left.next());
             long counted = count;
             if (left.hasNext()) context.lane().yieldThen(() -> guard(query.answer, () -> step(query, left, counted)));
             else query.answer.accept(counted);

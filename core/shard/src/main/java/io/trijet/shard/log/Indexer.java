@@ -2,6 +2,7 @@
 package io.trijet.shard.log;
 
 import io.trijet.environment.Lane;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageCursor;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
@@ -32,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// twice.
 public final class Indexer {
     /// Walked at once when more is safe.
-    private static final int FIRST_STEP_BYTES = 1 << 18;
+    private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
 
-    private static final int STEP_BYTES = 1 << 16;
+    private static final Tunable STEP_BYTES = new Tunable("Indexer.STEP_BYTES", 1 << 16, 64);
     /// The leader's state is that of the end: records below are in it already.
     private static final long ALL = Long.MAX_VALUE;
 
@@ -52,9 +53,11 @@ public final class Indexer {
     private final LogWalker walker;
     private final Lane lane;
     private final Fed fed;
+    private final int firstStepBytes;
+    private final int stepBytes;
     /// What is damaged may come back from another member, and is waited for.
     private final boolean isRepairable;
-    private final QueueKeys queueKeys = new QueueKeys();
+    private final QueueKeys queueKeys;
     private long walked;
     private long stateEnd;
     private long safeEnd;
@@ -67,11 +70,14 @@ public final class Indexer {
     private Runnable whenWalked = () -> {};
 
     public Indexer(ShardContext context, Log log, Fed fed) {
+        stepBytes = context.tuned(STEP_BYTES);
+        firstStepBytes = context.tuned(FIRST_STEP_BYTES);
         this.log = log;
         this.isRepairable = context.config().mode() != ReplicationMode.SINGLE;
         this.walker = new LogWalker(log);
         this.lane = context.lane();
         this.fed = fed;
+        queueKeys = new QueueKeys(context.tuning());
     }
 
     /// Everything below is in every index, and in the state.
@@ -93,7 +99,7 @@ public final class Indexer {
     /// What is known to be safe has changed from the ground up: `hasCaughtUp` begins anew.
     public void mustCatchUp() throws IOException {
         hasCaughtUp = false;
-        if (!stepPosted) step(FIRST_STEP_BYTES);
+        if (!stepPosted) step(firstStepBytes);
     }
 
     /// Begins, or begins again: the state is that of `statePosition`. Walks once `safe` says how far.
@@ -115,7 +121,7 @@ public final class Indexer {
     /// Everything below is safe.
     public void safe(long newSafeEnd) throws IOException {
         safeEnd = newSafeEnd;
-        if (!stepPosted) step(FIRST_STEP_BYTES);
+        if (!stepPosted) step(firstStepBytes);
     }
 
     /// Leadership begins: reads what lies between the safe end and the end of the log, then runs `whenRead`.
@@ -123,7 +129,7 @@ public final class Indexer {
         whenScanned = whenRead;
         scanned = -1;
         scanTo = log.end();
-        if (!stepPosted) step(FIRST_STEP_BYTES);
+        if (!stepPosted) step(firstStepBytes);
     }
 
     /// Leadership ended before the tail was read, or after.
@@ -183,7 +189,7 @@ public final class Indexer {
 
     private void stepOrFail() {
         try {
-            step(STEP_BYTES);
+            step(stepBytes);
         } catch (IOException e) {
             throw new UncheckedIOException("indexing at " + walked, e);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
@@ -27,7 +28,7 @@ public final class TopicMessageSizes {
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
     /// Of one step, at most.
-    private static final int STEP_TOPICS = 100;
+    private static final Tunable STEP_TOPICS = new Tunable("TopicMessageSizes.STEP_TOPICS", 100, 1);
     /// Messages of a topic that are looked at, evenly spread over all that it has.
     private static final int SAMPLES = 16;
 
@@ -72,7 +73,9 @@ public final class TopicMessageSizes {
     private void step() {
         if (!log.isOpen()) return;
         long until = context.clock().nanos() + STEP_NANOS;
-        for (int topics = 0; topics < STEP_TOPICS && context.clock().nanos() < until; topics++) {
+        for (int topics = 0;
+                topics < context.tuned(STEP_TOPICS) && context.clock().nanos() < until;
+                topics++) {
             if (left.isEmpty()) {
                 end();
                 return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.ShardContext;
@@ -51,7 +52,7 @@ public final class TopicRetention {
     /// old.
     private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
-    private static final int MAX_PER_RECORD = 500;
+    private static final Tunable MAX_PER_RECORD = new Tunable("TopicRetention.MAX_PER_RECORD", 500, 1);
 
     /// Parts of a shard that are asked. `catalog` has the broker name's topics, once `isCatalogKnown`, and has
     /// missed no change of them while `isCatalogCurrent`.
@@ -274,7 +275,7 @@ public final class TopicRetention {
         var batch = new TreeMap<String, Long>();
         for (var start : starts.entrySet()) {
             batch.put(start.getKey(), start.getValue());
-            if (batch.size() == MAX_PER_RECORD) append(batch);
+            if (batch.size() == context.tuned(MAX_PER_RECORD)) append(batch);
         }
         if (!batch.isEmpty()) append(batch);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
@@ -26,9 +27,9 @@ final class TopicSizes {
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
     /// Between two looks at the clock.
-    private static final int MESSAGES = 256;
+    private static final Tunable BATCH_MESSAGES = new Tunable("TopicSizes.BATCH_MESSAGES", 256, 1);
     /// Of one step, at most.
-    private static final int STEP_MESSAGES = 64 * MESSAGES;
+    private static final Tunable STEP_MESSAGES = new Tunable("TopicSizes.STEP_MESSAGES", 16_384, 16);
 
     private final ShardContext context;
     private final Log log;
@@ -36,6 +37,8 @@ final class TopicSizes {
     private final ToLongFunction<String> begins;
     private final Map<String, TopicCount> counts = new TreeMap<>();
     private final ArrayDeque<TopicCount> waiting = new ArrayDeque<>();
+    private final int batchMessages;
+    private final int stepMessages;
     /// Null between two topics.
     private @Nullable TopicCount current;
 
@@ -43,6 +46,8 @@ final class TopicSizes {
 
     /// `begins`: the position below which nothing of a topic is served any more.
     TopicSizes(ShardContext context, Log log, ConsumeQueues queues, ToLongFunction<String> begins) {
+        stepMessages = context.tuned(STEP_MESSAGES);
+        batchMessages = context.tuned(BATCH_MESSAGES);
         this.context = context;
         this.log = log;
         this.queues = queues;
@@ -85,7 +90,7 @@ final class TopicSizes {
     private void step() {
         if (isPosted || !log.isOpen()) return;
         long until = context.clock().nanos() + STEP_NANOS;
-        for (int counted = 0; counted < STEP_MESSAGES && context.clock().nanos() < until; counted += MESSAGES)
+        for (int counted = 0; counted < stepMessages && context.clock().nanos() < until; counted += batchMessages)
             if (!goOn()) return;
         isPosted = true;
         context.after(PAUSE_NANOS, () -> {
@@ -100,7 +105,7 @@ final class TopicSizes {
         if (count == null) return false;
         try {
             if (current == null) count.begin(begins.applyAsLong(count.topic()));
-            current = count.goOn(MESSAGES) ? count : null;
+            current = count.goOn(batchMessages) ? count : null;
         } catch (CorruptRecordException e) {
             current = null;
             logger.warn(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.message;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashMap;
@@ -11,14 +13,17 @@ import java.util.Map;
 /// Owned by the shard's lane. Built when leadership begins, from the index, which ends at the safe end, and a scan from
 /// there to the end of the log; invalid once leadership ends.
 public final class NextQueueOffsets {
-    private static final int FEW = 1024;
+    private static final Tunable MIN_PRUNED_SIZE = new Tunable("NextQueueOffsets.MIN_PRUNED_SIZE", 1024, 1);
 
     private final ConsumeQueues index;
     private final Map<QueueKey, Long> next = new HashMap<>();
-    private int prunedSize = FEW;
+    private final int minPrunedSize;
+    private int prunedSize;
 
-    public NextQueueOffsets(ConsumeQueues index) {
+    public NextQueueOffsets(ConsumeQueues index, Tuning tuning) {
+        minPrunedSize = tuning.get(MIN_PRUNED_SIZE);
         this.index = index;
+        prunedSize = minPrunedSize;
     }
 
     /// A message above the safe end has this offset.
@@ -42,7 +47,7 @@ public final class NextQueueOffsets {
     /// What the index knows by now need not be known here: queues of deleted topics would stay for ever.
     private void prune() {
         next.entrySet().removeIf(known -> index.maxOffset(known.getKey()) >= known.getValue());
-        prunedSize = Math.max(FEW, next.size());
+        prunedSize = Math.max(minPrunedSize, next.size());
     }
 
     public void clear() {

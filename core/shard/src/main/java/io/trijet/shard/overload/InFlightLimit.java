@@ -4,6 +4,8 @@ package io.trijet.shard.overload;
 import io.trijet.environment.Clock;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,11 +17,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /// 1998). Thread-safe.
 public final class InFlightLimit {
     /// Both protocols together stay below the defaults of `max-forwarded`, `max-parked` and `lane-limit`.
-    static final int MAX_COUNT = 4096;
-    static final long MIN_BYTES = 2 << 20;
+    static final Tunable MAX_COUNT = new Tunable("InFlightLimit.MAX_COUNT", 4096, 16);
+    static final Tunable MIN_BYTES = new Tunable("InFlightLimit.MIN_BYTES", 2 << 20, 4096);
     static final long MAX_BYTES = 16 << 20;
     /// One large message can exceed the whole limit. Other connections may still hold this much.
-    static final int LIGHT_BYTES = 64 << 10;
+    static final Tunable LIGHT_BYTES = new Tunable("InFlightLimit.LIGHT_BYTES", 64 << 10, 1024);
     static final long PERIOD_NANOS = 250_000_000L;
     private static final int TIMES_FREE = 4;
 
@@ -29,12 +31,19 @@ public final class InFlightLimit {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong completedBytes = new AtomicLong();
     private final AtomicLong periodStartNanos;
-    private volatile long limitBytes = MIN_BYTES;
+    private final int maxCount;
+    private final int minBytes;
+    private final int lightBytes;
+    private volatile long limitBytes;
 
-    public InFlightLimit(Clock clock, MemoryBudget memory) {
+    public InFlightLimit(Clock clock, MemoryBudget memory, Tuning tuning) {
+        lightBytes = tuning.get(LIGHT_BYTES);
+        minBytes = tuning.get(MIN_BYTES);
+        maxCount = tuning.get(MAX_COUNT);
         this.clock = clock;
         this.memory = memory;
         periodStartNanos = new AtomicLong(clock.nanos());
+        limitBytes = minBytes;
     }
 
     /// The window of a new connection.
@@ -45,8 +54,8 @@ public final class InFlightLimit {
     /// True if a connection that holds so much may begin another request.
     boolean admits(int heldCount, long heldBytes) {
         long freeMemory = memory.limitBytes(MemoryShare.REQUESTS) - memory.usedBytes(MemoryShare.REQUESTS);
-        return heldCount < TIMES_FREE * (MAX_COUNT - count.get())
-                && heldBytes < Math.max(LIGHT_BYTES, TIMES_FREE * (limitBytes - bytes.get()))
+        return heldCount < TIMES_FREE * (maxCount - count.get())
+                && heldBytes < Math.max(lightBytes, TIMES_FREE * (limitBytes - bytes.get()))
                 && heldBytes < freeMemory;
     }
 
@@ -62,6 +71,6 @@ public final class InFlightLimit {
         long now = clock.nanos();
         long start = periodStartNanos.get();
         if (now - start >= PERIOD_NANOS && periodStartNanos.compareAndSet(start, now))
-            limitBytes = Math.clamp(completedBytes.getAndSet(0) / ((now - start) / PERIOD_NANOS), MIN_BYTES, MAX_BYTES);
+            limitBytes = Math.clamp(completedBytes.getAndSet(0) / ((now - start) / PERIOD_NANOS), minBytes, MAX_BYTES);
     }
 }

@@ -54,8 +54,8 @@ public final class Quotas {
     public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
         this.lane = lane;
         clock = environment.clock();
-        usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos());
-        held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryShare.REQUESTS));
+        usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos(), environment.tuning());
+        held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryShare.REQUESTS), environment.tuning());
         clients = new ClientNames(lane);
         violations = new QuotaViolations(environment.meter(), clock.nanos());
         rejections = new QuotaRejections(shards, held, violations, clock);

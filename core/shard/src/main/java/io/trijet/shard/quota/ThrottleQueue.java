@@ -4,6 +4,8 @@ package io.trijet.shard.quota;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.shard.request.PendingRequestLimit;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,8 +14,8 @@ import java.util.Set;
 /// Requests and responses that are delayed because a quota is exceeded. Any thread may submit them; each resumes on the
 /// lane.
 final class ThrottleQueue {
-    static final int MAX = 10_000;
-    private static final long MAX_BYTES = 16 << 20;
+    static final Tunable MAX = new Tunable("ThrottleQueue.MAX", 10_000, 1);
+    private static final Tunable MAX_BYTES = new Tunable("ThrottleQueue.MAX_BYTES", 16 << 20, 4096);
     /// A task with its timer.
     private static final long TASK_BYTES = 200;
     /// So much may wait even if the share is used up, because quotas matter most under overload.
@@ -34,14 +36,15 @@ final class ThrottleQueue {
     private final Lane lane;
     private final Clock clock;
     private final MemoryAccount memory;
-    private final PendingRequestLimit room = new PendingRequestLimit("held-back", MAX, MAX_BYTES);
+    private final PendingRequestLimit room;
     private final Set<Held> held = new LinkedHashSet<>();
     private volatile boolean isClosed;
 
-    ThrottleQueue(Lane lane, Clock clock, MemoryAccount memory) {
+    ThrottleQueue(Lane lane, Clock clock, MemoryAccount memory, Tuning tuning) {
         this.memory = memory;
         this.lane = lane;
         this.clock = clock;
+        room = new PendingRequestLimit("held-back", tuning.get(MAX), tuning.get(MAX_BYTES));
     }
 
     /// Runs the task at this time, or once it is released. False if there is no room: then it is the caller's.

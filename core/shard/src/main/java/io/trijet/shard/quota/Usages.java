@@ -4,6 +4,8 @@ package io.trijet.shard.quota;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.shard.statistics.StatisticsPart;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Idle entities are evicted as others arrive, so there are about twice as many entries as active entities, and never
 /// more than `max` or than `StatisticsPart.QUOTAS` holds; beyond that, new entities share one entry.
 final class Usages {
-    private static final int FEW = 1000;
+    private static final Tunable MIN_SWEEP_SIZE = new Tunable("Usages.MIN_SWEEP_SIZE", 1000, 1);
     /// Without the characters of the name.
     private static final int USAGE_BYTES = 540;
 
@@ -27,14 +29,17 @@ final class Usages {
     private final int max;
     private final long maxBytes;
     private final MemoryAccount memory;
-    private volatile int nextSweep = FEW;
+    private final int minSweepSize;
+    private volatile int nextSweep;
     private volatile long sweptNanos;
 
-    Usages(int max, MemoryBudget budget, long nowNanos) {
+    Usages(int max, MemoryBudget budget, long nowNanos, Tuning tuning) {
+        minSweepSize = tuning.get(MIN_SWEEP_SIZE);
         this.max = max;
         maxBytes = StatisticsPart.QUOTAS.limitBytes(budget);
         memory = budget.open(MemoryShare.STATISTICS);
         sweptNanos = nowNanos - RateLimit.SECOND;
+        nextSweep = minSweepSize;
     }
 
     Usage of(SettingScope who, int shard, long nowNanos) {
@@ -50,7 +55,7 @@ final class Usages {
             known.forEach((other, usage) -> {
                 if (usage.isIdle(nowNanos) && known.remove(other, usage)) memory.release(other.bytes());
             });
-            nextSweep = Math.max(FEW, 2 * known.size());
+            nextSweep = Math.max(minSweepSize, 2 * known.size());
         }
         var kept = isFull() ? new Place(new SettingScope(place.who.kind(), SettingScope.ALL), place.shard) : place;
         return known.computeIfAbsent(kept, _ -> {

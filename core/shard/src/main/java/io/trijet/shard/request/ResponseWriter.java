@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.FrameWriter;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.Result;
@@ -13,9 +15,14 @@ import java.util.List;
 ///
 /// Small bodies are copied, because a few KiB cost less than another buffer in the system call.
 public final class ResponseWriter {
-    private static final long COPIED_BODY_BYTES = 16 << 10;
+    private static final Tunable COPIED_BODY_BYTES = new Tunable("ResponseWriter.COPIED_BODY_BYTES", 16 << 10, 1);
 
     private final FrameWriter writer = new FrameWriter();
+    private final int copiedBodyBytes;
+
+    public ResponseWriter(Tuning tuning) {
+        copiedBodyBytes = tuning.get(COPIED_BODY_BYTES);
+    }
 
     void send(ArrivedRequest request, Result result) {
         if (request.submission() != null) request.answer(result);
@@ -26,7 +33,7 @@ public final class ResponseWriter {
         long bytes = 0;
         for (var view : body) bytes += view.bytes().byteSize();
         // The answer to a forwarded request is one message between members.
-        if (bytes <= COPIED_BODY_BYTES || request.isForwarded()) copy(request, response, body, (int) bytes);
+        if (bytes <= copiedBodyBytes || request.isForwarded()) copy(request, response, body, (int) bytes);
         else pass(request, response, body, bytes);
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 
@@ -12,7 +14,7 @@ import java.util.ArrayDeque;
 /// change enters the safe state with a later state, or when the indexer passes its record.
 final class StateHistory {
     /// For the states that are not safe.
-    private static final long MAX_BYTES = 1 << 20;
+    private static final Tunable MAX_BYTES = new Tunable("StateHistory.MAX_BYTES", 1 << 20, 1);
 
     /// A state takes about so much, and so many times its record.
     private static final int VERSION_BYTES = 1536;
@@ -23,9 +25,14 @@ final class StateHistory {
     private record Version(long end, BrokerState state, long bytes, boolean maySkip) {}
 
     private final ArrayDeque<Version> unsafe = new ArrayDeque<>();
+    private final int maxBytes;
     private Version safe = new Version(0, new BrokerState(), 0, false);
     private long safeEnd;
     private long unsafeBytes;
+
+    StateHistory(Tuning tuning) {
+        maxBytes = tuning.get(MAX_BYTES);
+    }
 
     BrokerState latest() {
         return unsafe.isEmpty() ? safe.state : unsafe.getLast().state;
@@ -49,7 +56,7 @@ final class StateHistory {
             safe = version;
             return;
         }
-        if (unsafeBytes > MAX_BYTES && unsafe.getLast().maySkip) unsafeBytes -= unsafe.removeLast().bytes;
+        if (unsafeBytes > maxBytes && unsafe.getLast().maySkip) unsafeBytes -= unsafe.removeLast().bytes;
         unsafe.add(version);
         unsafeBytes += version.bytes;
     }

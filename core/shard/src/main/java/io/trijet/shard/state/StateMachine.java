@@ -3,6 +3,7 @@ package io.trijet.shard.state;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
+import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateMachine {
     /// A batch of offsets is appended early when it holds this many: with the longest names it fits a small
     /// record.
-    private static final int MAX_BATCHED_OFFSETS = 1024;
+    private static final Tunable MAX_BATCHED_OFFSETS = new Tunable("StateMachine.MAX_BATCHED_OFFSETS", 1024, 1);
 
     private record OffsetKey(String group, QueueKey queue) {}
 
@@ -38,6 +39,7 @@ public final class StateMachine {
     private final Clock clock;
     private final Lane lane;
     private final long offsetBatchNanos;
+    private final int maxBatchedOffsets;
     /// What one record can hold.
     private final int maxChangeBytes;
     private final NodeConfig config;
@@ -45,12 +47,13 @@ public final class StateMachine {
     private final StateMemory memory;
     private final StateAdmission admission;
     private final Map<OffsetKey, Long> gathered = new LinkedHashMap<>();
-    private final StateHistory history = new StateHistory();
+    private final StateHistory history;
     /// How many of those gathered are in queues in which their groups had none.
     private int gatheredAnew;
     private Lane.@Nullable Timer batchTimer;
 
     public StateMachine(ShardContext context, Appender appender, StateMemory memory) {
+        maxBatchedOffsets = context.tuned(MAX_BATCHED_OFFSETS);
         this.shard = context.number();
         this.memory = memory;
         this.admission = new StateAdmission(memory, shard);
@@ -60,6 +63,7 @@ public final class StateMachine {
         this.lane = context.lane();
         this.offsetBatchNanos = config.limits().get(Limit.OFFSET_BATCH);
         this.maxChangeBytes = config.settings().storage().maxPayloadBytes();
+        history = new StateHistory(context.tuning());
     }
 
     /// To be asked before proposing a change that adds state.
@@ -140,7 +144,7 @@ public final class StateMachine {
         if (!appender.isOpen() || state().pendingReset(group, queue).isPresent()) return false;
         var before = gathered.put(new OffsetKey(group, queue), queueOffset);
         if (before == null && state().offset(group, queue).isEmpty()) gatheredAnew++;
-        if (gathered.size() >= MAX_BATCHED_OFFSETS) flushOffsets();
+        if (gathered.size() >= maxBatchedOffsets) flushOffsets();
         else if (batchTimer == null) batchTimer = lane.at(clock.nanos() + offsetBatchNanos, this::flushOffsets);
         return true;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.transaction;
 
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.config.TransactionLimits;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class PendingTransactions implements LogIndex, IndexFeeder {
     private static final String DIRECTORY = "transactions";
     /// Written before the lane looks at what else there is: well under a millisecond.
-    private static final int STEP = 2000;
+    private static final Tunable STEP = new Tunable("PendingTransactions.STEP", 2000, 1);
 
     private final StorageContext context;
     private final Checkpoints files;
@@ -73,7 +74,11 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
             StorageContext context, Supplier<Settings> settings, FirstHalfMessage first, Consumer<IOException> failed)
             throws IOException {
         var own = new StorageContext(
-                context.disk().directory(DIRECTORY), context.lane(), context.clock(), context.meter());
+                context.disk().directory(DIRECTORY),
+                context.lane(),
+                context.clock(),
+                context.meter(),
+                context.tuning());
         var opened = new PendingTransactions(own, Checkpoints.open(own, failed), settings, first);
         opened.load();
         return opened;
@@ -253,7 +258,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
 
     private void writeOn(PendingSnapshot snapshot, long at) {
         if (writing != snapshot) return;
-        if (!snapshot.writeSome(STEP)) {
+        if (!snapshot.writeSome(context.tuned(STEP))) {
             context.lane().yieldThen(() -> writeOn(snapshot, at));
             return;
         }

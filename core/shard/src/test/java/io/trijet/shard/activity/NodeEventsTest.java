@@ -3,6 +3,7 @@ package io.trijet.shard.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.NodeActivity;
 import io.trijet.world.VirtualClock;
 import io.trijet.world.World;
@@ -10,22 +11,24 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NodeEventsTest {
-    private final NodeEvents log = new NodeEvents(new VirtualClock(new World(1)));
+    private final NodeEvents log = new NodeEvents(new VirtualClock(new World(1)), Tuning.STANDARD);
 
     @Test
     void it_keeps_the_newest_events_and_the_beginning_of_each() {
-        for (int i = 0; i <= NodeEvents.MAX_EVENTS; i++)
+        for (int i = 0; i <= NodeEvents.MAX_EVENTS.standard(); i++)
             log.add(NodeEvents.Kind.GROUP, "x".repeat(NodeEvents.MAX_CHARS + 1), "ann");
 
         assertThat(log.after(log.startedMillis(), 0))
-                .hasSize(NodeEvents.MAX_EVENTS)
+                .hasSize(NodeEvents.MAX_EVENTS.standard())
                 .first()
                 .satisfies(event -> {
                     assertThat(event.number()).isEqualTo(2);
                     assertThat(event.text()).hasSize(NodeEvents.MAX_CHARS);
                 });
-        assertThat(log.after(log.startedMillis(), NodeEvents.MAX_EVENTS)).hasSize(1);
-        assertThat(log.after(log.startedMillis() - 1, NodeEvents.MAX_EVENTS)).hasSize(NodeEvents.MAX_EVENTS);
+        assertThat(log.after(log.startedMillis(), NodeEvents.MAX_EVENTS.standard()))
+                .hasSize(1);
+        assertThat(log.after(log.startedMillis() - 1, NodeEvents.MAX_EVENTS.standard()))
+                .hasSize(NodeEvents.MAX_EVENTS.standard());
     }
 
     @Test

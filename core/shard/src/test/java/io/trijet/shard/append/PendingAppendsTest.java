@@ -3,6 +3,7 @@ package io.trijet.shard.append;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PendingAppendsTest {
     private final List<String> reported = new ArrayList<>();
-    private final PendingAppends waiting = new PendingAppends(10_000, 1_000_000);
+    private final PendingAppends waiting = new PendingAppends(10_000, 1_000_000, Tuning.STANDARD);
 
     @Test
     void waiters_are_reported_in_log_order_once_the_log_is_safe_past_their_record() {
@@ -55,7 +56,7 @@ class PendingAppendsTest {
 
     @Test
     void the_count_is_bounded() {
-        var small = new PendingAppends(2, 1_000);
+        var small = new PendingAppends(2, 1_000, Tuning.STANDARD);
         small.add(1, 0, 1, AppendListener.NOBODY);
         assertThat(small.hasRoom(1)).isTrue();
         small.add(2, 0, 1, AppendListener.NOBODY);
@@ -64,7 +65,7 @@ class PendingAppendsTest {
 
     @Test
     void the_bytes_are_bounded_and_a_lone_waiter_always_fits() {
-        var small = new PendingAppends(100, 1_000);
+        var small = new PendingAppends(100, 1_000, Tuning.STANDARD);
         assertThat(small.hasRoom(5_000)).isTrue();
         small.add(1, 0, 600, AppendListener.NOBODY);
         assertThat(small.hasRoom(400)).isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tuning;
 import io.trijet.world.VirtualClock;
 import io.trijet.world.World;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,7 +17,7 @@ final class InFlightLimitTest {
 
     private final World world = new World(1);
     private final MemoryBudget memory = MemoryBudget.standard();
-    private final InFlightLimit limit = new InFlightLimit(new VirtualClock(world), memory);
+    private final InFlightLimit limit = new InFlightLimit(new VirtualClock(world), memory, Tuning.STANDARD);
 
     private static int fill(ClientWindow window, int size) {
         int count = 0;
@@ -30,7 +31,8 @@ final class InFlightLimitTest {
                 IntStream.range(0, 100).map(_ -> fill(limit.newWindow(), 1)).summaryStatistics();
 
         assertThat(counts.getMin()).isOne();
-        assertThat(counts.getSum()).isBetween((long) InFlightLimit.MAX_COUNT, InFlightLimit.MAX_COUNT + 100L);
+        assertThat(counts.getSum())
+                .isBetween((long) InFlightLimit.MAX_COUNT.standard(), InFlightLimit.MAX_COUNT.standard() + 100L);
     }
 
     @Test
@@ -40,7 +42,7 @@ final class InFlightLimitTest {
         int ofFirst = fill(first, 1);
         int ofSecond = fill(second, 1);
 
-        for (int i = 0; i < InFlightLimit.MAX_COUNT; i++) {
+        for (int i = 0; i < InFlightLimit.MAX_COUNT.standard(); i++) {
             first.ended(1);
             ofFirst += fill(first, 1) - 1;
             second.ended(1);
@@ -54,7 +56,8 @@ final class InFlightLimitTest {
     void a_large_message_leaves_room_for_the_small_requests_of_other_connections() {
         assertThat(fill(limit.newWindow(), 4 << 20)).isOne();
 
-        assertThat(fill(limit.newWindow(), InFlightLimit.LIGHT_BYTES / 32)).isEqualTo(32);
+        assertThat(fill(limit.newWindow(), InFlightLimit.LIGHT_BYTES.standard() / 32))
+                .isEqualTo(32);
         assertThat(fill(limit.newWindow(), 4 << 20)).isOne();
     }
 
@@ -63,7 +66,7 @@ final class InFlightLimitTest {
         assertThat(inFlightAfterRounds(InFlightLimit.PERIOD_NANOS / 10))
                 .isBetween(InFlightLimit.MAX_BYTES * 3 / 4, InFlightLimit.MAX_BYTES);
         assertThat(inFlightAfterRounds(InFlightLimit.PERIOD_NANOS * 2))
-                .isBetween(InFlightLimit.MIN_BYTES * 3 / 4, InFlightLimit.MIN_BYTES);
+                .isBetween(InFlightLimit.MIN_BYTES.standard() * 3L / 4, (long) InFlightLimit.MIN_BYTES.standard());
     }
 
     private long inFlightAfterRounds(long commitNanos) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
@@ -23,7 +24,7 @@ class UsagesTest {
 
     @Test
     void ten_thousand_idle_clients_are_forgotten_and_the_busy_one_is_not() {
-        var usages = new Usages(100_000, MemoryBudget.standard(), 0);
+        var usages = new Usages(100_000, MemoryBudget.standard(), 0, Tuning.STANDARD);
         for (int i = 0; i < 10_000; i++) use(usages.of(client(i), 0, 0), 0);
         assertThat(usages.count()).isEqualTo(10_000);
         var busy = usages.of(client(0), 0, 0);
@@ -37,14 +38,14 @@ class UsagesTest {
 
     @Test
     void each_broker_name_counts_for_itself() {
-        var usages = new Usages(10, MemoryBudget.standard(), 0);
+        var usages = new Usages(10, MemoryBudget.standard(), 0, Tuning.STANDARD);
         assertThat(usages.of(client(1), 0, 0)).isNotSameAs(usages.of(client(1), 1, 0));
         assertThat(usages.of(client(1), 1, 0)).isSameAs(usages.of(client(1), 1, 0));
     }
 
     @Test
     void above_the_limit_newcomers_share_one() {
-        var usages = new Usages(3, MemoryBudget.standard(), 0);
+        var usages = new Usages(3, MemoryBudget.standard(), 0, Tuning.STANDARD);
         for (int i = 0; i < 3; i++) use(usages.of(client(i), 0, 0), 0);
         var shared = usages.of(client(3), 0, 0);
         assertThat(usages.of(client(4), 0, 0)).isSameAs(shared);
@@ -56,7 +57,7 @@ class UsagesTest {
     @Test
     void entities_beyond_the_memory_budget_share_one_entry_until_others_are_idle() {
         var budget = MemoryBudget.standard();
-        var usages = new Usages(Quotas.MAX_USAGES, budget, 0);
+        var usages = new Usages(Quotas.MAX_USAGES, budget, 0, Tuning.STANDARD);
         for (int i = 0; i <= Quotas.MAX_USAGES; i++)
             usages.of(new SettingScope(SettingScope.Kind.CLIENT, "client-" + i), 0, 0)
                     .of(QuotaKind.MESSAGES_IN)

@@ -3,6 +3,7 @@ package io.trijet.shard.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
@@ -10,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StateHistoryTest {
-    private final StateHistory history = new StateHistory();
+    private final StateHistory history = new StateHistory(Tuning.STANDARD);
 
     private static StateChange topic(String name) {
         return new StateChange.TopicsPut(List.of(TopicConfig.of(name, 1, 6)));

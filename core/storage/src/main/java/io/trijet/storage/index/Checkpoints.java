@@ -4,6 +4,7 @@ package io.trijet.storage.index;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.Spool;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -67,7 +68,7 @@ public final class Checkpoints {
     private void openAll() throws IOException {
         for (var name : disk.names()) {
             sequence = Math.max(sequence, Long.parseLong(name));
-            var content = read(disk, name);
+            var content = read(disk, name, context.tuning());
             if (content.isPresent()) {
                 writeAgain(name, content.get());
                 durable.put(Long.parseLong(name), content.get().get(RunFile.LONG, POSITION));
@@ -82,9 +83,9 @@ public final class Checkpoints {
     }
 
     /// Empty if the checkpoint is incomplete or unreadable.
-    private static Optional<MemorySegment> read(Disk disk, String name) {
+    private static Optional<MemorySegment> read(Disk disk, String name, Tuning tuning) {
         try {
-            return Optional.of(Spool.contentOf(disk, name)).filter(content -> isSound(content, name));
+            return Optional.of(Spool.contentOf(disk, name, tuning)).filter(content -> isSound(content, name));
         } catch (IOException e) {
             LOG.warn("checkpoint cannot be read file={}/{} why={}", DIRECTORY, name, e.toString());
             return Optional.empty();
@@ -95,9 +96,10 @@ public final class Checkpoints {
     /// after a failed fsync it treats them as clean.
     private void writeAgain(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
+            int pieceBytes = context.tuned(Spool.MAX_HEAP_BYTES);
             // Through copies, because the content may be a mapping of this very file.
-            for (long at = 0; at < content.byteSize(); at += Spool.MAX_HEAP_BYTES) {
-                var piece = content.asSlice(at, Math.min(Spool.MAX_HEAP_BYTES, content.byteSize() - at));
+            for (long at = 0; at < content.byteSize(); at += pieceBytes) {
+                var piece = content.asSlice(at, Math.min(pieceBytes, content.byteSize() - at));
                 file.write(at, MemorySegment.ofArray(piece.toArray(ValueLayout.JAVA_BYTE)));
             }
             file.fsync();
@@ -121,7 +123,7 @@ public final class Checkpoints {
     public Optional<Checkpoint> latest() {
         for (long each : durable.descendingKeySet()) {
             String name = RunFile.name(each);
-            var content = read(disk, name);
+            var content = read(disk, name, context.tuning());
             if (content.isPresent())
                 return content.map(
                         found -> new Checkpoint(found.get(RunFile.LONG, POSITION), found.asSlice(HEADER_BYTES)));
@@ -136,7 +138,7 @@ public final class Checkpoints {
         if (!shard.hasDirectory(DIRECTORY)) return Optional.empty();
         var disk = shard.directory(DIRECTORY);
         return disk.names().reversed().stream()
-                .flatMap(name -> read(disk, name).stream())
+                .flatMap(name -> read(disk, name, Tuning.STANDARD).stream())
                 .findFirst()
                 .map(content -> content.asSlice(HEADER_BYTES));
     }
@@ -168,7 +170,7 @@ public final class Checkpoints {
 
     /// For a state that is being encoded.
     public Spool newSpool() {
-        return new Spool(context.disk());
+        return new Spool(context.disk(), context.tuning());
     }
 
     /// True, and counted, if the disk has no room for a state of this size.

@@ -32,9 +32,9 @@ public final class ConsumeQueues extends RunIndex {
     private static final String DIRECTORY = "queues";
     private static final int MAGIC = 0x54524A51;
 
-    private final EntryCache cache = new EntryCache(() -> memory.allowanceBytes() / 8);
-    private final QueueRuns runs = new QueueRuns(files, cache);
-    private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS);
+    private final EntryCache cache = new EntryCache(() -> memory.allowanceBytes() / 8, tuning);
+    private final QueueRuns runs = new QueueRuns(files, cache, tuning);
+    private final RowBlocks blocks = new RowBlocks(EntryBuffer.WORDS, tuning);
     private final QueueRanges ranges = new QueueRanges();
     private final KnownQueues queues = new KnownQueues(ranges);
     private final DeletedQueues forgotten = new DeletedQueues(queues, ranges);
@@ -74,7 +74,7 @@ public final class ConsumeQueues extends RunIndex {
 
     @Override
     RunFile.Content merged(List<RunFile> old) {
-        var content = new MergedQueues(queues, runs, old, Long.MAX_VALUE);
+        var content = new MergedQueues(queues, runs, old, Long.MAX_VALUE, tuning);
         mergedPages = content.pages();
         return content;
     }
@@ -247,7 +247,7 @@ public final class ConsumeQueues extends RunIndex {
 
     @Override
     void begin() throws IOException {
-        var content = new PendingQueues(queues.values(), config.stepEntries());
+        var content = new PendingQueues(queues.values(), config.stepEntries(), tuning);
         assert content.count() == pending : content.count() + " entries, counted " + pending;
         next.begin(position, pending, content);
         nextContent = content;
@@ -403,7 +403,7 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     private void shorten(RunFile run, long cut) throws IOException {
-        var content = new MergedQueues(queues, runs, List.of(run), cut);
+        var content = new MergedQueues(queues, runs, List.of(run), cut, tuning);
         var shorter = files.shortenLast(cut, content);
         runs.added(shorter, content.pages());
         for (var queue : queues.values()) if (queue.spans(run)) queue.shortened(runs.extent(queue, shorter));
@@ -420,7 +420,7 @@ public final class ConsumeQueues extends RunIndex {
         maxOffsets.forEach(queues::create);
         older.lookAgain(queues.values());
         ranges.restart(queues.values());
-        var content = new PendingQueues(queues.values(), config.stepEntries());
+        var content = new PendingQueues(queues.values(), config.stepEntries(), tuning);
         files.resetTo(start, content);
         content.moveTo(files.runs().getLast(), runs);
         runs.dropClosed();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.util.zip.CRC32C;
 
@@ -9,7 +10,7 @@ final class EntryBuffer {
     static final int WORDS = 3;
 
     /// Stands for the buffer of every queue without entries in memory. Nothing is added to it.
-    static final EntryBuffer NONE = new EntryBuffer(new RowBlocks(WORDS));
+    static final EntryBuffer NONE = new EntryBuffer(new RowBlocks(WORDS, Tuning.STANDARD));
 
     private final LongRows rows;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
@@ -12,28 +14,35 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. Never stale, because runs do not change.
 final class EntryCache {
     /// Entries per block: about a page.
-    static final int BLOCK = 170;
+    private static final Tunable BLOCK_ENTRIES = new Tunable("EntryCache.BLOCK_ENTRIES", 170, 1);
 
-    private static final int SLOTS = 128;
+    private static final Tunable SLOTS = new Tunable("EntryCache.SLOTS", 128, 1);
 
-    private final @Nullable Block[] blocks = new Block[SLOTS];
+    private final @Nullable Block[] blocks;
     private final LongSupplier maxBytes;
+    private final int blockEntries;
     private long bytes;
     private int evicted;
 
     /// The pages of a table have negative numbers.
     private record Block(RunFile run, long number, MemorySegment content) {}
 
-    EntryCache(LongSupplier maxBytes) {
+    EntryCache(LongSupplier maxBytes, Tuning tuning) {
+        blockEntries = tuning.get(BLOCK_ENTRIES);
         this.maxBytes = maxBytes;
+        blocks = new Block[tuning.get(SLOTS)];
     }
 
-    /// The entries of the run from `number * BLOCK` on.
+    int blockEntries() {
+        return blockEntries;
+    }
+
+    /// The entries of the run from `number * blockEntries` on.
     MemorySegment block(RunFile run, long number) throws IOException {
         var known = find(run, number);
         if (known != null) return known;
-        long first = number * BLOCK * EntryLayout.BYTES;
-        long size = Math.min((long) BLOCK * EntryLayout.BYTES, run.dataBytes() - first);
+        long first = number * blockEntries * EntryLayout.BYTES;
+        long size = Math.min((long) blockEntries * EntryLayout.BYTES, run.dataBytes() - first);
         var entries = MemorySegment.ofArray(new byte[(int) Math.max(0, size)]);
         run.read(first, entries);
         return add(new Block(run, number, entries));
@@ -44,8 +53,8 @@ final class EntryCache {
         return known != null ? known : add(new Block(run, ~page, pages.read(run, page)));
     }
 
-    private static int slot(RunFile run, long number) {
-        return Math.floorMod(run.sequence() * 31 + run.sequence() / SLOTS + number, SLOTS);
+    private int slot(RunFile run, long number) {
+        return Math.floorMod(run.sequence() * 31 + run.sequence() / blocks.length + number, blocks.length);
     }
 
     private @Nullable MemorySegment find(RunFile run, long number) {
@@ -64,7 +73,7 @@ final class EntryCache {
 
     /// Evicts blocks until the rest fit, and returns their bytes.
     long trim() {
-        for (long max = maxBytes.getAsLong(); bytes > max; evicted = (evicted + 1) % SLOTS) evict(evicted);
+        for (long max = maxBytes.getAsLong(); bytes > max; evicted = (evicted + 1) % blocks.length) evict(evicted);
         return bytes;
     }
 

@@ -9,6 +9,7 @@ public record IndexConfig(int pendingEntries, long pendingLogBytes) {
     public static final IndexConfig DEFAULT = new IndexConfig(131_072, 256L << 20);
 
     private static final int STEPS = 128;
+    private static final int MAX_STEP_ENTRIES = 1024;
 
     public IndexConfig {
         if (pendingEntries < 1 || pendingEntries > 1 << 22)
@@ -21,6 +22,6 @@ public record IndexConfig(int pendingEntries, long pendingLogBytes) {
 
     /// Entries that are looked at in one step while a run is written.
     int stepEntries() {
-        return Math.clamp(pendingEntries / STEPS, 1, LongRows.BLOCK);
+        return Math.clamp(pendingEntries / STEPS, 1, MAX_STEP_ENTRIES);
     }
 }

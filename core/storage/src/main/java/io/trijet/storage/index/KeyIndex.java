@@ -42,7 +42,7 @@ public final class KeyIndex extends RunIndex {
 
     private final Meter meter;
     private final ArrayList<KeyRun> runs = new ArrayList<>();
-    private final RowBlocks blocks = new RowBlocks(KeyEntries.WORDS);
+    private final RowBlocks blocks = new RowBlocks(KeyEntries.WORDS, tuning);
     /// Those that are in no file yet.
     private final KeyEntries pending = new KeyEntries(blocks);
 
@@ -59,7 +59,7 @@ public final class KeyIndex extends RunIndex {
             throws IOException {
         super(context, files, config, memory, KeyEntries.BYTES, failed);
         this.meter = context.meter();
-        for (var file : files.runs()) runs.add(new KeyRun(file));
+        for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
     }
 
     /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the
@@ -89,9 +89,9 @@ public final class KeyIndex extends RunIndex {
 
     @Override
     RunFile.Content merged(List<RunFile> old) {
-        mergeBufferBytes = MergedKeys.bufferBytes(old.size(), memory.allowanceBytes() - maxUnstoredBytes());
+        mergeBufferBytes = MergedKeys.bufferBytes(old.size(), memory.allowanceBytes() - maxUnstoredBytes(), tuning);
         return new MergedKeys(
-                runs.stream().filter(run -> old.contains(run.file())).toList(), mergeBufferBytes);
+                runs.stream().filter(run -> old.contains(run.file())).toList(), mergeBufferBytes, tuning);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class KeyIndex extends RunIndex {
         int first = 0;
         while (!old.contains(runs.get(first).file())) first++;
         runs.removeIf(run -> old.contains(run.file()));
-        runs.add(first, new KeyRun(file));
+        runs.add(first, new KeyRun(file, tuning));
     }
 
     public void append(String key, long record, long messagePosition, long storeMillis) {
@@ -113,7 +113,7 @@ public final class KeyIndex extends RunIndex {
 
     @Override
     void written(RunFile run) throws IOException {
-        runs.add(new KeyRun(run));
+        runs.add(new KeyRun(run, tuning));
         pending.dropFirst(next.entries());
     }
 
@@ -185,7 +185,7 @@ public final class KeyIndex extends RunIndex {
         startPosition = start;
         position = start;
         files.resetTo(start, new PendingKeys(pending, config.stepEntries()));
-        for (var file : files.runs()) runs.add(new KeyRun(file));
+        for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
     }
 
     public static long hash(String key) {

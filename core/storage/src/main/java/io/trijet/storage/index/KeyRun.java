@@ -2,6 +2,8 @@
 package io.trijet.storage.index;
 
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -18,15 +20,17 @@ final class KeyRun {
     static final int TABLE_BYTES = 4 + 4 + 8 + 8;
 
     private static final int ENTRIES_PER_BUCKET = 4;
-    private static final int PIECE_ENTRIES = 512;
+    private static final Tunable PIECE_ENTRIES = new Tunable("KeyRun.PIECE_ENTRIES", 512, 1);
 
     private final RunFile file;
     private final int buckets;
     private final int count;
     private final long minMillis;
     private final long maxMillis;
+    private final int pieceEntries;
 
-    KeyRun(RunFile file) throws IOException {
+    KeyRun(RunFile file, Tuning tuning) throws IOException {
+        pieceEntries = tuning.get(PIECE_ENTRIES);
         this.file = file;
         var table = file.table();
         this.buckets = table.get(RunFile.INT, 0);
@@ -109,8 +113,8 @@ final class KeyRun {
         if (count == 0 || maxMillis < query.beginMillis() || minMillis > query.endMillis()) return;
         try {
             var slots = slots(bucket(query.hash(), buckets));
-            for (int end = slots[1]; end > slots[0] && found.size() < query.maxCount(); end -= PIECE_ENTRIES)
-                query(query, found, entries(Math.max(slots[0], end - PIECE_ENTRIES), end), meter);
+            for (int end = slots[1]; end > slots[0] && found.size() < query.maxCount(); end -= pieceEntries)
+                query(query, found, entries(Math.max(slots[0], end - pieceEntries), end), meter);
         } catch (IOException _) {
             // Unreadable entries count as damaged.
             meter.add(StorageMetric.INDEX_ENTRIES_IGNORED, 1);

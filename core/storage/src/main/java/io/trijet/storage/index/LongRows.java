@@ -8,8 +8,6 @@ import java.util.ArrayList;
 /// The blocks are reused. An index holds megabytes for some seconds; in large growing arrays they would be
 /// copied, and then moved by the garbage collector while the node pauses.
 final class LongRows {
-    /// Rows per block.
-    static final int BLOCK = 1024;
 
     private static final int FIRST = 2;
 
@@ -31,18 +29,18 @@ final class LongRows {
 
     long get(int row, int word) {
         int at = begin + row;
-        return blocks.get(at / BLOCK)[at % BLOCK * width + word];
+        return blocks.get(at >> pool.blockBits())[offsetInBlock(at) + word];
     }
 
     void copyRow(int row, long[] target, int targetAt) {
         int at = begin + row;
-        var block = blocks.get(at / BLOCK);
-        for (int word = 0; word < width; word++) target[targetAt + word] = block[at % BLOCK * width + word];
+        var block = blocks.get(at >> pool.blockBits());
+        for (int word = 0; word < width; word++) target[targetAt + word] = block[offsetInBlock(at) + word];
     }
 
     void add(long first, long second, long third) {
         var block = blockOfNext();
-        int at = (begin + count++) % BLOCK * width;
+        int at = offsetInBlock(begin + count++);
         block[at] = first;
         block[at + 1] = second;
         block[at + 2] = third;
@@ -50,25 +48,29 @@ final class LongRows {
 
     void add(long first, long second, long third, long fourth) {
         var block = blockOfNext();
-        int at = (begin + count++) % BLOCK * width;
+        int at = offsetInBlock(begin + count++);
         block[at] = first;
         block[at + 1] = second;
         block[at + 2] = third;
         block[at + 3] = fourth;
     }
 
+    private int offsetInBlock(int at) {
+        return (at & (pool.blockRows() - 1)) * width;
+    }
+
     /// The block for the next row, with room for it.
     private long[] blockOfNext() {
         int end = begin + count;
-        int number = end / BLOCK;
+        int number = end >> pool.blockBits();
         // The first block starts small and grows, because most queues have few messages at a time.
-        if (number == blocks.size()) blocks.add(pool.take(blocks.isEmpty() ? FIRST : BLOCK));
+        if (number == blocks.size()) blocks.add(pool.take(blocks.isEmpty() ? FIRST : pool.blockRows()));
         var block = blocks.get(number);
-        return end % BLOCK * width < block.length ? block : grow(block);
+        return offsetInBlock(end) < block.length ? block : grow(block);
     }
 
     private long[] grow(long[] first) {
-        var larger = pool.take(Math.min(BLOCK, 2 * first.length / width));
+        var larger = pool.take(Math.min(pool.blockRows(), 2 * first.length / width));
         System.arraycopy(first, 0, larger, 0, first.length);
         pool.release(blocks.set(0, larger));
         return larger;
@@ -78,9 +80,9 @@ final class LongRows {
     void dropFirst(int dropped) {
         begin += dropped;
         count -= dropped;
-        for (; begin >= BLOCK; begin -= BLOCK) pool.release(blocks.removeFirst());
+        for (; begin >= pool.blockRows(); begin -= pool.blockRows()) pool.release(blocks.removeFirst());
         if (count == 0) cutTo(0);
-        else if (count < BLOCK) compact();
+        else if (count < pool.blockRows()) compact();
     }
 
     private void compact() {
@@ -96,6 +98,6 @@ final class LongRows {
     void cutTo(int remaining) {
         count = Math.min(count, remaining);
         if (count == 0) begin = 0;
-        while (blocks.size() > Math.ceilDiv(begin + count, BLOCK)) pool.release(blocks.removeLast());
+        while (blocks.size() > Math.ceilDiv(begin + count, pool.blockRows())) pool.release(blocks.removeLast());
     }
 }

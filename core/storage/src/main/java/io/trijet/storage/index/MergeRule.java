@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.List;
 
 /// Decides which files of an index are merged. Pure.
@@ -9,15 +11,15 @@ import java.util.List;
 /// one of the largest size. There are therefore about thirty files, plus one or two for each `MAX_BYTES` retained; each
 /// entry is rewritten about three times.
 final class MergeRule {
-    static final int FANOUT = 8;
+    static final Tunable FANOUT = new Tunable("MergeRule.FANOUT", 8, 2);
     /// Largest size of a file: retention deletes only whole ones, and older nodes read a queue's part of a
     /// file at once.
-    static final long MAX_BYTES = 1L << 30;
+    static final Tunable MAX_BYTES = new Tunable("MergeRule.MAX_BYTES", 1 << 30, 1024);
 
     /// Fewer files are not worth merging.
     private static final int FEWEST = 3;
 
-    private static final long SMALL_BYTES = 8L << 20;
+    private static final Tunable SMALL_BYTES = new Tunable("MergeRule.SMALL_BYTES", 8 << 20, 128);
 
     private MergeRule() {}
 
@@ -30,26 +32,28 @@ final class MergeRule {
         }
     }
 
-    static Range next(List<Long> sizes) {
-        for (long below = SMALL_BYTES; below <= MAX_BYTES / 2 / FANOUT; below *= FANOUT) {
+    static Range next(List<Long> sizes, Tuning tuning) {
+        int fanout = tuning.get(FANOUT);
+        int maxBytes = tuning.get(MAX_BYTES);
+        for (long below = tuning.get(SMALL_BYTES); below <= maxBytes / 2 / fanout; below *= fanout) {
             int from = 0;
             for (int i = 0; i < sizes.size(); i++) {
                 if (sizes.get(i) >= below) from = i + 1;
-                else if (i + 1 - from == FANOUT) return new Range(from, i + 1);
+                else if (i + 1 - from == fanout) return new Range(from, i + 1);
             }
         }
-        return largest(sizes);
+        return largest(sizes, maxBytes);
     }
 
     /// The first neighbours that fill a file of the largest size.
-    private static Range largest(List<Long> sizes) {
+    private static Range largest(List<Long> sizes, int maxBytes) {
         int from = 0;
         long bytes = 0;
         for (int i = 0; i < sizes.size(); i++) {
             bytes += sizes.get(i);
-            if (bytes > MAX_BYTES && i - from >= FEWEST) return new Range(from, i);
-            boolean isLargeEnough = sizes.get(i) > MAX_BYTES / 2;
-            while (bytes > MAX_BYTES || (isLargeEnough && from <= i)) bytes -= sizes.get(from++);
+            if (bytes > maxBytes && i - from >= FEWEST) return new Range(from, i);
+            boolean isLargeEnough = sizes.get(i) > maxBytes / 2;
+            while (bytes > maxBytes || (isLargeEnough && from <= i)) bytes -= sizes.get(from++);
         }
         return Range.NONE;
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -13,16 +15,18 @@ import java.util.List;
 /// them.
 final class MergedKeys implements RunFile.Content {
     /// Entries, or empty buckets, looked at in one piece.
-    private static final int PIECE_ENTRIES = 512;
+    private static final Tunable PIECE_ENTRIES = new Tunable("MergedKeys.PIECE_ENTRIES", 512, 1);
 
     /// Three to read an old run, and two to write a region, of which there are about as many as old runs.
     static final int BUFFERS_PER_RUN = 5;
 
-    private static final int MAX_BUFFER_BYTES = 1 << 14;
+    private static final Tunable MAX_BUFFER_BYTES =
+            new Tunable("MergedKeys.MAX_BUFFER_BYTES", 1 << 14, KeyRegion.MIN_PIECE_BYTES);
 
     private final int bufferBytes;
     private final List<KeySource> sources;
     private final int buckets;
+    private final int pieceEntries;
     /// Buckets of a region: as many as the largest old run has.
     private final int width;
     private final long minMillis;
@@ -38,12 +42,13 @@ final class MergedKeys implements RunFile.Content {
     private long unread;
 
     /// The size of each buffer with which a merge of so many runs takes about `totalBytes`.
-    static int bufferBytes(int runCount, long totalBytes) {
-        return Integer.highestOneBit(
-                Math.clamp(totalBytes / runCount / BUFFERS_PER_RUN, KeyRegion.MIN_PIECE_BYTES, MAX_BUFFER_BYTES));
+    static int bufferBytes(int runCount, long totalBytes, Tuning tuning) {
+        return Integer.highestOneBit(Math.clamp(
+                totalBytes / runCount / BUFFERS_PER_RUN, KeyRegion.MIN_PIECE_BYTES, tuning.get(MAX_BUFFER_BYTES)));
     }
 
-    MergedKeys(List<KeyRun> runs, int bufferBytes) {
+    MergedKeys(List<KeyRun> runs, int bufferBytes, Tuning tuning) {
+        pieceEntries = tuning.get(PIECE_ENTRIES);
         this.bufferBytes = bufferBytes;
         sources = runs.stream()
                 .filter(run -> run.count() > 0)
@@ -76,7 +81,7 @@ final class MergedKeys implements RunFile.Content {
     @Override
     public boolean write(RunWriter out) throws IOException {
         if (bucket == width) return readBack(out);
-        for (int looked = 0; looked < PIECE_ENTRIES && bucket < width; looked++) {
+        for (int looked = 0; looked < pieceEntries && bucket < width; looked++) {
             if (slot < end) lookAtNext(sources.get(source - 1));
             else if (source < sources.size()) enter(sources.get(source++));
             else nextBucket(out);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
@@ -13,14 +15,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Entries of records at or above `limit` are left out.
 final class MergedQueues implements RunFile.Content {
-    private static final int PIECE_ENTRIES = RunWriter.PIECE_BYTES / EntryLayout.BYTES;
+    private static final Tunable PIECE_ENTRIES =
+            new Tunable("MergedQueues.PIECE_ENTRIES", RunWriter.PIECE_BYTES / EntryLayout.BYTES, 1);
 
     private final KnownQueues queues;
     private final QueueRuns runs;
     private final List<RunFile> old;
     private final long limit;
     private final TablePages newest;
-    private final TableWriter table = new TableWriter();
+    private final TableWriter table;
+    private final int pieceEntries;
     /// The lines of the newest run that were read, from the pages before `nextPage`, and are not copied yet.
     private final ArrayDeque<QueueTable.Line> left = new ArrayDeque<>();
 
@@ -28,12 +32,14 @@ final class MergedQueues implements RunFile.Content {
     private long entries;
     private @Nullable Copy copy;
 
-    MergedQueues(KnownQueues queues, QueueRuns runs, List<RunFile> old, long limit) {
+    MergedQueues(KnownQueues queues, QueueRuns runs, List<RunFile> old, long limit, Tuning tuning) {
+        pieceEntries = tuning.get(PIECE_ENTRIES);
         this.queues = queues;
         this.runs = runs;
         this.old = old;
         this.limit = limit;
         newest = runs.table(old.getLast());
+        table = new TableWriter(tuning);
     }
 
     @Override
@@ -97,7 +103,7 @@ final class MergedQueues implements RunFile.Content {
             var extent = extents.peek();
             if (extent == null) return false;
             long stop = extent.firstAtOrAbove(limit);
-            if (next < stop) copy(extent, Math.min(stop, next + PIECE_ENTRIES), out);
+            if (next < stop) copy(extent, Math.min(stop, next + pieceEntries), out);
             if (next < stop) return true;
             if (stop == extent.end()) extent.checkSum((int) extentSum.getValue());
             else extents.clear();

@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
 /// Merges several consecutive runs of the timer index into one, keeping only what is still needed. A completion mark is
 /// dropped if no older run can hold its timer.
 final class MergedTimers implements RunFile.Content {
-    private static final int PIECE_ENTRIES = 1024;
+    private static final Tunable PIECE_ENTRIES = new Tunable("MergedTimers.PIECE_ENTRIES", 1024, 1);
 
     private final TimerMerge merge;
     private final boolean hasOlder;
     private final TimerRun.Summary youngest;
+    private final int pieceEntries;
     private long count;
 
-    MergedTimers(TimerMerge merge, boolean hasOlder, TimerRun.Summary youngest) {
+    MergedTimers(TimerMerge merge, boolean hasOlder, TimerRun.Summary youngest, Tuning tuning) {
+        pieceEntries = tuning.get(PIECE_ENTRIES);
         this.merge = merge;
         this.hasOlder = hasOlder;
         this.youngest = youngest;
@@ -27,7 +31,7 @@ final class MergedTimers implements RunFile.Content {
 
     @Override
     public boolean write(RunWriter out) throws IOException {
-        for (int looked = 0; looked < PIECE_ENTRIES; looked++) {
+        for (int looked = 0; looked < pieceEntries; looked++) {
             if (!merge.next()) return false;
             boolean isKept = merge.isLeft() && (hasOlder || !merge.isMark());
             if (!isKept) continue;

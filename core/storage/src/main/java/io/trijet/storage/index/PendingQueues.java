@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
@@ -15,14 +16,14 @@ final class PendingQueues implements RunFile.Content {
     private final long[] firstOffsets;
     private final int[] counts;
     private final int tableBytes;
-    private final TableWriter table = new TableWriter();
+    private final TableWriter table;
     private final CRC32C checksum = new CRC32C();
     private int listed;
     private long firstEntry;
     private int written;
 
     /// `step`: entries, or queues without any, written in one piece.
-    PendingQueues(Collection<ConsumeQueue> known, int step) {
+    PendingQueues(Collection<ConsumeQueue> known, int step, Tuning tuning) {
         this.step = step;
         queues = known.toArray(ConsumeQueue[]::new);
         firstOffsets = Arrays.stream(queues)
@@ -32,6 +33,7 @@ final class PendingQueues implements RunFile.Content {
         tableBytes = Arrays.stream(queues)
                 .mapToInt(queue -> QueueTable.bytes(queue.key()))
                 .sum();
+        table = new TableWriter(tuning);
     }
 
     int count() {

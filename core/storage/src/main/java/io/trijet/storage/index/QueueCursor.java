@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
 import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.List;
 public final class QueueCursor implements Comparable<QueueCursor> {
     /// Entries that are read together: one at first, because there may be thousands of cursors to begin with, and
     /// then ever more.
-    private static final int MAX_AHEAD = 64;
+    private static final Tunable MAX_AHEAD = new Tunable("QueueCursor.MAX_AHEAD", 64, 1);
 
     private final ConsumeQueues queues;
     private final QueueKey queue;
@@ -34,7 +35,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
         // What became too old meanwhile is left out.
         offset = Math.max(offset, queues.minOffset(queue));
         read = queues.get(queue, offset, ahead);
-        ahead = Math.min(MAX_AHEAD, 4 * ahead);
+        ahead = Math.min(queues.tuning.get(MAX_AHEAD), 4 * ahead);
         boolean isDamaged = read.isEmpty() && offset < queues.maxOffset(queue);
         if (isDamaged) throw new CorruptRecordException(-1, "no entry of queue " + queue + " at offset " + offset);
     }

@@ -45,8 +45,8 @@ final class QueueExtent {
     QueueEntry get(long queueOffset) throws DamagedRunException {
         long index = line.firstEntry() + queueOffset - line.firstOffset();
         try {
-            var block = cache.block(run, index / EntryCache.BLOCK);
-            long at = index % EntryCache.BLOCK;
+            var block = cache.block(run, index / cache.blockEntries());
+            long at = index % cache.blockEntries();
             if (!EntryLayout.isSealed(block, at)) check();
             else if (!EntryLayout.isSound(block, at, queueOffset)) throw damaged("changed");
             return EntryLayout.read(block, at);

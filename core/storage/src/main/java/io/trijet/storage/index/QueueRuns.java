@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -17,20 +19,23 @@ import org.jspecify.annotations.Nullable;
 /// Finds the extents of queues in the runs. It reads their tables through a cache, so memory does not grow with the
 /// number of queues multiplied by the number of runs. Owned by `ConsumeQueues`.
 final class QueueRuns {
-    private static final int RECENT_EXTENTS = 256;
+    private static final Tunable RECENT_EXTENTS = new Tunable("QueueRuns.RECENT_EXTENTS", 256, 1);
 
     private final RunFiles files;
     private final EntryCache cache;
     private final Map<RunFile, TablePages> tables = new HashMap<>();
-    private final @Nullable Recent[] recent = new Recent[RECENT_EXTENTS];
+    private final @Nullable Recent[] recent;
+    private final int pageLines;
     private long tableHeapBytes;
 
     /// The extent that the queue with this number was last read from.
     private record Recent(int number, QueueExtent extent) {}
 
-    QueueRuns(RunFiles files, EntryCache cache) {
+    QueueRuns(RunFiles files, EntryCache cache, Tuning tuning) {
+        pageLines = tuning.get(TablePages.LINES);
         this.files = files;
         this.cache = cache;
+        recent = new Recent[tuning.get(RECENT_EXTENTS)];
     }
 
     /// Fills the empty `queues` from the runs. The newest run lists all that are known. A queue that the previous run
@@ -64,11 +69,11 @@ final class QueueRuns {
         return listed;
     }
 
-    private static List<MemorySegment> pagesOf(RunFile run) throws DamagedRunException {
+    private List<MemorySegment> pagesOf(RunFile run) throws DamagedRunException {
         var pages = new ArrayList<MemorySegment>();
         for (var rest = run.table();
                 rest.byteSize() > 0;
-                rest = rest.asSlice(pages.getLast().byteSize())) pages.add(QueueTable.head(rest, TablePages.LINES));
+                rest = rest.asSlice(pages.getLast().byteSize())) pages.add(QueueTable.head(rest, pageLines));
         return pages;
     }
 
@@ -117,7 +122,7 @@ final class QueueRuns {
 
     /// The extent with this offset, which is in the runs that cover the log from `from` to `to`.
     QueueExtent extentWith(ConsumeQueue queue, long queueOffset, long from, long to) throws DamagedRunException {
-        int slot = Math.floorMod(queue.number(), RECENT_EXTENTS);
+        int slot = Math.floorMod(queue.number(), recent.length);
         var known = recent[slot];
         if (known != null
                 && known.number == queue.number()

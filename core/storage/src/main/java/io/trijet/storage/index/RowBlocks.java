@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.ArrayDeque;
 
 /// Allocates the blocks of one index's `LongRows`, counts their bytes, and reuses those of full size.
@@ -10,12 +12,17 @@ final class RowBlocks {
     /// A block's header, and the objects of a queue that exist only while it has a block.
     private static final int OVERHEAD_BYTES = 96;
 
+    /// The binary logarithm of the rows in a block of full size.
+    private static final Tunable BLOCK_BITS = new Tunable("RowBlocks.BLOCK_BITS", 10, 1);
+
     private final int width;
     private final ArrayDeque<long[]> spare = new ArrayDeque<>();
+    private final int blockBits;
     private long usedBytes;
 
     /// `width`: the longs in a row.
-    RowBlocks(int width) {
+    RowBlocks(int width, Tuning tuning) {
+        blockBits = tuning.get(BLOCK_BITS);
         this.width = width;
     }
 
@@ -23,14 +30,22 @@ final class RowBlocks {
         return width;
     }
 
+    int blockBits() {
+        return blockBits;
+    }
+
+    int blockRows() {
+        return 1 << blockBits;
+    }
+
     long[] take(int rows) {
         usedBytes += bytes(rows);
-        return rows == LongRows.BLOCK && !spare.isEmpty() ? spare.removeLast() : new long[rows * width];
+        return rows == blockRows() && !spare.isEmpty() ? spare.removeLast() : new long[rows * width];
     }
 
     void release(long[] block) {
         usedBytes -= bytes(block.length / width);
-        if (block.length == LongRows.BLOCK * width) spare.addLast(block);
+        if (block.length == blockRows() * width) spare.addLast(block);
     }
 
     long usedBytes() {
@@ -39,8 +54,8 @@ final class RowBlocks {
 
     /// Drops spare blocks until all blocks fit in `maxBytes`. Returns the bytes of the spare ones that remain.
     long trimSpare(long maxBytes) {
-        while (!spare.isEmpty() && usedBytes + spare.size() * bytes(LongRows.BLOCK) > maxBytes) spare.removeLast();
-        return spare.size() * bytes(LongRows.BLOCK);
+        while (!spare.isEmpty() && usedBytes + spare.size() * bytes(blockRows()) > maxBytes) spare.removeLast();
+        return spare.size() * bytes(blockRows());
     }
 
     private long bytes(int rows) {

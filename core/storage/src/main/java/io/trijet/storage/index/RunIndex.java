@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tuning;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.List;
@@ -19,6 +20,7 @@ abstract class RunIndex implements LogIndex {
     final RunMerger merger;
     final PendingRun next;
     final IndexConfig config;
+    final Tuning tuning;
     final IndexMemory.Portion memory;
     private final int entryBytes;
     long position;
@@ -34,6 +36,7 @@ abstract class RunIndex implements LogIndex {
             Consumer<IOException> failed) {
         this.files = files;
         this.config = config;
+        this.tuning = context.tuning();
         this.memory = memory.open();
         this.entryBytes = entryBytes;
         merger = new RunMerger(context, files, this, failed);

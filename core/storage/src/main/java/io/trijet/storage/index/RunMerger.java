@@ -3,6 +3,7 @@ package io.trijet.storage.index;
 
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.Lane.Timer;
+import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import java.io.IOException;
@@ -26,7 +27,8 @@ final class RunMerger {
     private static final long STEP_NANOS = 500_000;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
     /// With so many newer files waiting, a merge pauses only as long as it works.
-    private static final int BACKLOG_RUNS = 8 * MergeRule.FANOUT;
+    private static final Tunable BACKLOG_RUNS =
+            new Tunable("RunMerger.BACKLOG_RUNS", 8 * MergeRule.FANOUT.standard(), 1);
 
     private final StorageContext context;
     private final RunFiles files;
@@ -49,7 +51,7 @@ final class RunMerger {
     void look() {
         if (draft != null) return;
         var settled = settled();
-        var range = MergeRule.next(settled.stream().map(RunFile::fileBytes).toList());
+        var range = MergeRule.next(settled.stream().map(RunFile::fileBytes).toList(), context.tuning());
         if (range.isEmpty()) return;
         old = List.copyOf(settled.subList(range.from(), range.until()));
         attempt++;
@@ -98,7 +100,7 @@ final class RunMerger {
     }
 
     private void pause() {
-        boolean isBehind = files.runs().size() - files.runs().indexOf(old.getLast()) > BACKLOG_RUNS;
+        boolean isBehind = files.runs().size() - files.runs().indexOf(old.getLast()) > context.tuned(BACKLOG_RUNS);
         timer = context.lane().at(context.clock().nanos() + (isBehind ? STEP_NANOS : PAUSE_NANOS), this::step);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -13,7 +14,7 @@ import java.util.List;
 /// then the ranges overlap, and several pages are read. Immutable once the table is complete.
 final class TablePages {
     /// Lines per page.
-    static final int LINES = 64;
+    static final Tunable LINES = new Tunable("TablePages.LINES", 64, 1);
 
     private static final int PAGE_HEAP_BYTES = 40;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -12,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class TableWriter {
     private final TablePages pages = new TablePages();
     private final List<QueueTable.Line> lines = new ArrayList<>();
+    private final int pageLines;
     private IntSummaryStatistics numbers = new IntSummaryStatistics();
+
+    TableWriter(Tuning tuning) {
+        pageLines = tuning.get(TablePages.LINES);
+    }
 
     /// `queue` is null if it was forgotten.
     void add(QueueTable.Line line, @Nullable ConsumeQueue queue, RunWriter out) throws IOException {
-        if (lines.size() == TablePages.LINES) out.putTable(endPage());
+        if (lines.size() == pageLines) out.putTable(endPage());
         lines.add(line);
         if (queue != null) numbers.accept(queue.number());
     }

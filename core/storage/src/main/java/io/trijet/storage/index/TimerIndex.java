@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.index.TimerRun.Summary;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class TimerIndex extends RunIndex {
     private static final String DIRECTORY = "timers";
     private static final int MAGIC = 0x54524A54;
     /// Looked at in one go: well under a millisecond.
-    private static final int STEP_ENTRIES = 2048;
+    private static final Tunable STEP_ENTRIES = new Tunable("TimerIndex.STEP_ENTRIES", 2048, 1);
     /// A `TimerKey` in a `TreeSet`.
     private static final int KEY_HEAP_BYTES = 56;
 
@@ -77,7 +78,7 @@ public final class TimerIndex extends RunIndex {
         var merged = runs.stream().filter(run -> old.contains(run.file())).toList();
         boolean hasOlder = runs.getFirst() != merged.getFirst();
         return new MergedTimers(
-                new TimerMerge(merged), hasOlder, merged.getLast().summary());
+                new TimerMerge(merged, tuning), hasOlder, merged.getLast().summary(), tuning);
     }
 
     @Override
@@ -146,7 +147,7 @@ public final class TimerIndex extends RunIndex {
     public void fedTo(long fed) throws IOException {
         assert fed >= position : fed + " below " + position;
         position = fed;
-        look(STEP_ENTRIES);
+        look(tuning.get(STEP_ENTRIES));
         if (isRunDue()) {
             flush();
             merger.look();
@@ -163,7 +164,7 @@ public final class TimerIndex extends RunIndex {
     void account() {
         long cursors = pending == 0
                 ? 0
-                : (long) (runs.size() + merger.sourceCount()) * TimerMerge.WINDOW_ENTRIES * TimerRun.BYTES;
+                : (long) (runs.size() + merger.sourceCount()) * tuning.get(TimerMerge.WINDOW_ENTRIES) * TimerRun.BYTES;
         memory.set(0, unstoredBytes() + (long) taken.size() * KEY_HEAP_BYTES + cursors);
     }
 
@@ -203,7 +204,7 @@ public final class TimerIndex extends RunIndex {
     private boolean look(int maxEntries) throws IOException {
         if (first != null) return true;
         try {
-            if (merge == null) merge = new TimerMerge(runs, passed);
+            if (merge == null) merge = new TimerMerge(runs, passed, tuning);
             for (int looked = 0; looked < maxEntries; looked++) {
                 if (!merge.next()) {
                     first = TimerKey.LAST;
@@ -234,7 +235,7 @@ public final class TimerIndex extends RunIndex {
     /// see `nextDueMillis`.
     public List<TimerKey> take(long nowMillis, int maxCount) throws IOException {
         var due = new ArrayList<TimerKey>();
-        while (due.size() < maxCount && look(STEP_ENTRIES)) {
+        while (due.size() < maxCount && look(tuning.get(STEP_ENTRIES))) {
             var next = next();
             if (next == null || next.dueMillis() > nowMillis) break;
             if (next.equals(first)) first = null;
@@ -263,7 +264,7 @@ public final class TimerIndex extends RunIndex {
 
     private boolean isLeftInFiles(TimerKey key) throws IOException {
         try {
-            var found = new TimerMerge(runs, key);
+            var found = new TimerMerge(runs, key, tuning);
             return found.next() && found.key().equals(key) && isWaiting(found);
         } catch (DamagedRunException e) {
             throw discard(e);

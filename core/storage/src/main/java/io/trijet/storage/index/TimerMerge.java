@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.PriorityQueue;
 /// Reads several runs of the timer index as one ordered sequence. A timer and the mark that it is done cancel each
 /// other; what remains are timers, and marks for timers that are in none of these runs.
 final class TimerMerge {
-    static final int WINDOW_ENTRIES = 409;
+    static final Tunable WINDOW_ENTRIES = new Tunable("TimerMerge.WINDOW_ENTRIES", 409, 1);
 
     /// One run, read from a slot on.
     private static final class Cursor implements Comparable<Cursor> {
@@ -21,11 +23,11 @@ final class TimerMerge {
         private TimerKey key = TimerKey.FIRST;
         private boolean isMark;
 
-        Cursor(TimerRun run, long slot) {
+        Cursor(TimerRun run, long slot, Tuning tuning) {
             this.run = run;
             this.next = slot;
             window = MemorySegment.ofArray(
-                    new byte[(int) Math.min(WINDOW_ENTRIES, run.count() - slot) * TimerRun.BYTES]);
+                    new byte[(int) Math.min(tuning.get(WINDOW_ENTRIES), run.count() - slot) * TimerRun.BYTES]);
         }
 
         /// False at the end of the run.
@@ -55,14 +57,14 @@ final class TimerMerge {
     private boolean isLeft;
 
     /// Reads all that they have.
-    TimerMerge(List<TimerRun> runs) throws IOException {
-        for (var run : runs) enter(new Cursor(run, 0));
+    TimerMerge(List<TimerRun> runs, Tuning tuning) throws IOException {
+        for (var run : runs) enter(new Cursor(run, 0, tuning));
     }
 
     /// Reads from `from` on, in each run not below its floor.
-    TimerMerge(List<TimerRun> runs, TimerKey from) throws IOException {
+    TimerMerge(List<TimerRun> runs, TimerKey from, Tuning tuning) throws IOException {
         for (var run : runs)
-            enter(new Cursor(run, run.firstSlot(from.compareTo(run.floor()) > 0 ? from : run.floor())));
+            enter(new Cursor(run, run.firstSlot(from.compareTo(run.floor()) > 0 ? from : run.floor()), tuning));
     }
 
     private void enter(Cursor cursor) throws IOException {

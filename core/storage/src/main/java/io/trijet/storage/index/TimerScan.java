@@ -59,7 +59,7 @@ public final class TimerScan {
         var known = merge;
         if (known != null && runs.equals(index.runs())) return known;
         runs = List.copyOf(index.runs());
-        var begun = new TimerMerge(runs, passed);
+        var begun = new TimerMerge(runs, passed, index.tuning);
         merge = begun;
         return begun;
     }

@@ -3,6 +3,7 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.Tunable;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -28,15 +29,15 @@ import org.slf4j.LoggerFactory;
 /// After an object could not be read, it is not requested again for a while, to avoid a tight retry loop.
 final class ArchiveBlockCache {
     /// The number of blocks to read ahead of the last requested one, since archives are usually read sequentially.
-    static final int AHEAD = 4;
+    static final Tunable AHEAD = new Tunable("ArchiveBlockCache.AHEAD", 4, 0);
 
     /// The file's name. One that exists is left from the process before.
     static final String NAME = "fetched";
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveBlockCache.class);
-    private static final int MAX_BLOCK_BYTES = 1 << 20;
-    private static final int MAX_BLOCKS = 256;
-    private static final int MAX_UNDER_WAY = 8;
+    private static final Tunable MAX_BLOCK_BYTES = new Tunable("ArchiveBlockCache.MAX_BLOCK_BYTES", 1 << 20, 2048);
+    private static final Tunable MAX_BLOCKS = new Tunable("ArchiveBlockCache.MAX_BLOCKS", 256, 16);
+    private static final Tunable MAX_UNDER_WAY = new Tunable("ArchiveBlockCache.MAX_UNDER_WAY", 8, 1);
     private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final StorageContext context;
@@ -80,7 +81,7 @@ final class ArchiveBlockCache {
         this.log = log;
         this.kept = kept;
         // Archived files are at most about as large as a segment, and each takes at least one block of the cache.
-        this.blockBytes = (int) Math.min(MAX_BLOCK_BYTES, segmentBytes / 4);
+        this.blockBytes = (int) Math.min(context.tuned(MAX_BLOCK_BYTES), segmentBytes / 4);
         this.whenReported = whenReported;
     }
 
@@ -99,8 +100,9 @@ final class ArchiveBlockCache {
         long last = (wanted.position + wanted.bytes - 1) / blockBytes;
         boolean isHere = true;
         for (long number = first; number <= last; number++) isHere &= fetch(wanted, number);
-        for (long number = last + 1; number <= last + AHEAD && number * blockBytes < wanted.end; number++)
-            fetch(wanted, number);
+        for (long number = last + 1;
+                number <= last + context.tuned(AHEAD) && number * blockBytes < wanted.end;
+                number++) fetch(wanted, number);
         return isHere ? Optional.of(copy(wanted)) : Optional.empty();
     }
 
@@ -125,7 +127,7 @@ final class ArchiveBlockCache {
         var block = new Block(wanted.object, number);
         if (places.get(block) != null) return true;
         if (underWay.contains(block) || rejection(wanted.object).isPresent()) return false;
-        if (underWay.size() >= MAX_UNDER_WAY) {
+        if (underWay.size() >= context.tuned(MAX_UNDER_WAY)) {
             putOff.add(wanted.object);
             return false;
         }
@@ -180,7 +182,7 @@ final class ArchiveBlockCache {
     /// Room for one block; -1 if there is none.
     private int place() throws IOException {
         if (!free.isEmpty()) return free.removeFirst();
-        boolean mayGrow = placeCount < MAX_BLOCKS && log.hasSpare(blockBytes);
+        boolean mayGrow = placeCount < context.tuned(MAX_BLOCKS) && log.hasSpare(blockBytes);
         if (mayGrow) return placeCount++;
         var oldest = places.entrySet().iterator();
         if (!oldest.hasNext()) return -1;

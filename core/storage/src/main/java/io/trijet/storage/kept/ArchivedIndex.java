@@ -4,6 +4,7 @@ package io.trijet.storage.kept;
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Fsynced;
 import io.trijet.environment.ObjectStorage;
+import io.trijet.environment.Tunable;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class ArchivedIndex {
     /// The temporary name of the file.
     static final String NAME = "indexing";
 
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final Tunable PIECE_BYTES = new Tunable("ArchivedIndex.PIECE_BYTES", 1 << 20, 256);
 
     private final StorageContext context;
     private final ObjectStorage archive;
@@ -116,7 +117,7 @@ final class ArchivedIndex {
             end(target);
             return;
         }
-        get(position, (int) Math.min(PIECE_BYTES, left), bytes -> {
+        get(position, (int) Math.min(context.tuned(PIECE_BYTES), left), bytes -> {
             checksum.update(bytes.asByteBuffer());
             target.write(position - shape.dataBytes(), bytes);
             goOn(shape, target, position + bytes.byteSize());
@@ -147,7 +148,7 @@ final class ArchivedIndex {
     /// Whatever happened meanwhile, the file is there now.
     private void named(String name) throws IOException {
         isOver = true;
-        outcome.copied(KeptFile.open(kept.disk(), name)
+        outcome.copied(KeptFile.open(kept.disk(), name, kept.tuning())
                 .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written")));
     }
 

@@ -2,6 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
@@ -84,7 +85,8 @@ public final class KeptBackup {
     static KeptFile file(Disk disk, long number) throws IOException {
         var name = name(number);
         if (!disk.exists(name)) throw new DamagedFileException(name, "is missing");
-        return KeptFile.open(disk, name).orElseThrow(() -> new DamagedFileException(name, "is damaged"));
+        return KeptFile.open(disk, name, Tuning.STANDARD)
+                .orElseThrow(() -> new DamagedFileException(name, "is damaged"));
     }
 
     /// The files that belong to the next complete backup.
@@ -177,7 +179,7 @@ public final class KeptBackup {
             }
             target.fsync();
         }
-        var taken = KeptFile.open(disk, KeptExchange.NAME);
+        var taken = KeptFile.open(disk, KeptExchange.NAME, Tuning.STANDARD);
         if (taken.isEmpty() || !isSound(disk, taken.get())) return false;
         disk.rename(KeptExchange.NAME, name(nextNumber));
         disk.fsyncNames();

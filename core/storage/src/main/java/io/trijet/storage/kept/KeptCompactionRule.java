@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import java.util.List;
 
 /// Decides which kept files are compacted: a file whose topics have different retention periods and have mostly
@@ -9,7 +11,7 @@ import java.util.List;
 /// The files therefore take less than twice the size of the live data, and a message is written at most a few times.
 final class KeptCompactionRule {
     /// So many small neighbours become one.
-    static final int NEIGHBOURS = 8;
+    static final Tunable NEIGHBOURS = new Tunable("KeptCompactionRule.NEIGHBOURS", 8, 2);
 
     /// Size of a file's records, and of the messages in it that are served. Not `isInOrder`: it has no index of keys,
     /// or parts that another file has.
@@ -34,13 +36,14 @@ final class KeptCompactionRule {
     private KeptCompactionRule() {}
 
     /// `maxBytes` is the size of a full file. The last file is left alone if it has keys: it is being continued.
-    static Range find(List<Load> files, long maxBytes) {
+    static Range find(List<Load> files, long maxBytes, Tuning tuning) {
+        int neighbours = tuning.get(NEIGHBOURS);
         for (int i = 0; i < files.size(); i++) if (!files.get(i).isInOrder) return new Range(i, i + 1);
         int small = 0;
         for (int i = 0; i < files.size() - 1; i++) {
             if (files.get(i).isWasteful()) return new Range(i, i + 1);
-            small = files.get(i).dataBytes < maxBytes / NEIGHBOURS ? small + 1 : 0;
-            if (small == NEIGHBOURS) return new Range(i + 1 - NEIGHBOURS, i + 1);
+            small = files.get(i).dataBytes < maxBytes / neighbours ? small + 1 : 0;
+            if (small == neighbours) return new Range(i + 1 - neighbours, i + 1);
         }
         return Range.NOTHING;
     }

@@ -3,6 +3,8 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.EntryLayout;
@@ -26,18 +28,18 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. It reads only the messages that it copies, which it locates through the consume queues.
 final class KeptCopy {
     /// Records of one step, at most.
-    private static final int STEP_RECORDS = 1000;
+    private static final Tunable STEP_RECORDS = new Tunable("KeptCopy.STEP_RECORDS", 1000, 1);
 
     /// Limits for a file, whose index is in memory while it is written. A last file below `smallBytes` is written
     /// again with what comes now, so that few messages do not make many files.
     record Sizes(long maxBytes, long maxEntries, int maxKeys, long smallBytes) {
-        private static final long MAX_BYTES = 256L << 20;
-        private static final long MAX_ENTRIES = 1 << 18;
-        private static final int MAX_KEYS = 1 << 20;
+        private static final Tunable MAX_BYTES = new Tunable("KeptCopy.MAX_BYTES", 256 << 20, 4096);
+        private static final Tunable MAX_ENTRIES = new Tunable("KeptCopy.MAX_ENTRIES", 1 << 18, 4);
+        private static final Tunable MAX_KEYS = new Tunable("KeptCopy.MAX_KEYS", 1 << 20, 8);
 
-        static Sizes of(long segmentBytes) {
-            long max = Math.min(MAX_BYTES, segmentBytes);
-            return new Sizes(max, MAX_ENTRIES, MAX_KEYS, max / 16);
+        static Sizes of(long segmentBytes, Tuning tuning) {
+            long max = Math.min(tuning.get(MAX_BYTES), segmentBytes);
+            return new Sizes(max, tuning.get(MAX_ENTRIES), tuning.get(MAX_KEYS), max / 16);
         }
     }
 
@@ -144,8 +146,8 @@ final class KeptCopy {
     /// Copies some records; false once the file should be finished.
     boolean step(Clock clock, long untilNanos) throws IOException {
         var out = draft;
-        if (out == null) draft = out = new KeptDraft(kept.disk(), from, kept.keyReader());
-        for (int records = 0; records < STEP_RECORDS && clock.nanos() < untilNanos; ) {
+        if (out == null) draft = out = new KeptDraft(kept.disk(), from, kept.keyReader(), kept.tuning());
+        for (int records = 0; records < kept.tuning().get(STEP_RECORDS) && clock.nanos() < untilNanos; ) {
             var next = cursors.peek();
             if (next == null || (next.entry().record() != lastRecord && isFull(out)))
                 return writeKeys(out, clock, untilNanos);

@@ -3,6 +3,8 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.EntryLayout;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.QueueEntry;
@@ -23,16 +25,17 @@ final class KeptDraft {
     /// The file's temporary name: one that exists is left from a failed attempt.
     static final String NAME = "writing";
 
-    private static final int PIECE_BYTES = 1 << 18;
+    private static final Tunable PIECE_BYTES = new Tunable("KeptDraft.PIECE_BYTES", 1 << 18, 256);
 
     private final Disk disk;
     private final long from;
     private final DiskFile file;
     private final CRC32C checksum = new CRC32C();
-    private final MemorySegment piece = MemorySegment.ofArray(new byte[PIECE_BYTES]);
+    private final MemorySegment piece;
     private final KeyReader reader;
     private final KeptKeysDraft keys = new KeptKeysDraft();
     private final GrowingBytes places = new GrowingBytes();
+    private final int pieceBytes;
     private int placeCount;
     private final SortedMap<QueueKey, QueueRows> queues = new TreeMap<>();
     private int filled;
@@ -49,12 +52,14 @@ final class KeptDraft {
     }
 
     /// For records of the log from `from` on.
-    KeptDraft(Disk disk, long from, KeyReader reader) throws IOException {
+    KeptDraft(Disk disk, long from, KeyReader reader, Tuning tuning) throws IOException {
+        pieceBytes = tuning.get(PIECE_BYTES);
         this.disk = disk;
         this.from = from;
         this.reader = reader;
         disk.delete(NAME);
         file = disk.create(NAME, 0);
+        piece = MemorySegment.ofArray(new byte[pieceBytes]);
     }
 
     long dataBytes() {
@@ -103,11 +108,11 @@ final class KeptDraft {
 
     private void write(MemorySegment bytes) throws IOException {
         for (long at = 0; at < bytes.byteSize(); ) {
-            long size = Math.min(PIECE_BYTES - filled, bytes.byteSize() - at);
+            long size = Math.min(pieceBytes - filled, bytes.byteSize() - at);
             MemorySegment.copy(bytes, at, piece, filled, size);
             filled += (int) size;
             at += size;
-            if (filled == PIECE_BYTES) flush();
+            if (filled == pieceBytes) flush();
         }
     }
 

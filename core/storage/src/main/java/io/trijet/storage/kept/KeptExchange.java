@@ -290,7 +290,7 @@ public final class KeptExchange {
                             whole.file.close();
                             if (taking != whole) return;
                             taking = null;
-                            var file = KeptFile.open(kept.disk(), NAME);
+                            var file = KeptFile.open(kept.disk(), NAME, kept.tuning());
                             if (file.isPresent()) use(file.get(), whole.check, purpose, outcome);
                             else outcome.accept(Taken.DAMAGED);
                         },
@@ -339,7 +339,7 @@ public final class KeptExchange {
     }
 
     private void add(String name, long from, Optional<String> fault) throws IOException {
-        var file = KeptFile.open(kept.disk(), name)
+        var file = KeptFile.open(kept.disk(), name, kept.tuning())
                 .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
         kept.add(file, Math.min(from, file.from()));
         fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why));

@@ -3,6 +3,8 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
 import io.trijet.environment.Disk.DiskFile;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.EntryLayout;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueTable;
@@ -50,11 +52,13 @@ final class KeptFile {
     static final int PLACE_BYTES = 16;
 
     /// Places that are read, and remembered, together.
-    private static final int BLOCK = 256;
+    private static final Tunable BLOCK_PLACES = new Tunable("KeptFile.BLOCK_PLACES", 256, 1);
 
     private final Disk disk;
     private final String name;
     private final KeptShape shape;
+    private final int blockPlaces;
+    private final Tuning tuning;
     /// Bytes of the whole file that this one lacks: its records, or none.
     private final long absentBytes;
 
@@ -70,7 +74,10 @@ final class KeptFile {
 
     private long blockFirst;
 
-    private KeptFile(Disk disk, String name, KeptShape shape, long absentBytes, List<QueueTable.Line> lines) {
+    private KeptFile(
+            Disk disk, String name, KeptShape shape, long absentBytes, List<QueueTable.Line> lines, Tuning tuning) {
+        this.tuning = tuning;
+        blockPlaces = tuning.get(BLOCK_PLACES);
         this.disk = disk;
         this.name = name;
         this.shape = shape;
@@ -88,7 +95,7 @@ final class KeptFile {
     }
 
     /// Opens a file. Empty if both frames or both tables are damaged.
-    static Optional<KeptFile> open(Disk disk, String name) throws IOException {
+    static Optional<KeptFile> open(Disk disk, String name, Tuning tuning) throws IOException {
         try (var file = disk.open(name)) {
             long size = file.size();
             if (size < 2 * KeptShape.BYTES) return Optional.empty();
@@ -98,7 +105,7 @@ final class KeptFile {
             long absent = found.fileBytes() - size;
             return table(file, found, found.tableAt() - absent)
                     .or(() -> table(file, found, found.tableAt() + found.tableBytes() - absent))
-                    .map(table -> new KeptFile(disk, name, found, absent, QueueTable.read(table)));
+                    .map(table -> new KeptFile(disk, name, found, absent, QueueTable.read(table), tuning));
         }
     }
 
@@ -204,7 +211,7 @@ final class KeptFile {
 
     /// The same file once more, to be cut differently.
     KeptFile copy() {
-        var copy = new KeptFile(disk, name, shape, absentBytes, List.of());
+        var copy = new KeptFile(disk, name, shape, absentBytes, List.of(), tuning);
         copy.from = from;
         copy.to = to;
         for (var extent : extents) copy.extents.add(extent.copyIn(copy));
@@ -342,10 +349,10 @@ final class KeptFile {
 
     private long blockOf(long position) throws IOException {
         long low = 0;
-        long high = Math.max(0, (shape.places() - 1) / BLOCK);
+        long high = Math.max(0, (shape.places() - 1) / blockPlaces);
         while (low < high) {
             long middle = (low + high + 1) >>> 1;
-            long first = index(shape.placesAt() + middle * BLOCK * PLACE_BYTES, Long.BYTES)
+            long first = index(shape.placesAt() + middle * blockPlaces * PLACE_BYTES, Long.BYTES)
                     .get(LONG, 0);
             if (first <= position) low = middle;
             else high = middle - 1;
@@ -354,8 +361,8 @@ final class KeptFile {
     }
 
     private void load(long number) throws IOException {
-        long first = number * BLOCK;
-        long count = Math.min(BLOCK, shape.places() - first);
+        long first = number * blockPlaces;
+        long count = Math.min(blockPlaces, shape.places() - first);
         block = index(shape.placesAt() + first * PLACE_BYTES, count * PLACE_BYTES);
         blockFirst = first;
     }

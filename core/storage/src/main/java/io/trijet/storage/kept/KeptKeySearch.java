@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
+import io.trijet.environment.Tunable;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.OlderKeys;
 import io.trijet.storage.record.ArchivedRecordException;
@@ -17,11 +18,13 @@ import java.util.TreeMap;
 /// Owned by the shard's lane.
 final class KeptKeySearch implements OlderKeys {
     /// One step reads at most so many.
-    private static final int RECORDS = 16;
+    private static final Tunable STEP_RECORDS = new Tunable("KeptKeySearch.STEP_RECORDS", 16, 1);
 
     private final KeptMessages kept;
+    private final int stepRecords;
 
     KeptKeySearch(KeptMessages kept) {
+        stepRecords = kept.tuning().get(STEP_RECORDS);
         this.kept = kept;
     }
 
@@ -45,12 +48,12 @@ final class KeptKeySearch implements OlderKeys {
         }
         if (archived != null) throw archived;
         found.addAll(here);
-        return records.size() < RECORDS ? file.from() : records.getLast();
+        return records.size() < stepRecords ? file.from() : records.getLast();
     }
 
     private List<Long> recordsWithKey(KeptFile file, KeyIndex.Query query, long below) throws CorruptRecordException {
         try {
-            return file.recordsWithKey(query.hash(), below, RECORDS);
+            return file.recordsWithKey(query.hash(), below, stepRecords);
         } catch (IOException e) {
             kept.unreadable(file, e);
             throw new CorruptRecordException(

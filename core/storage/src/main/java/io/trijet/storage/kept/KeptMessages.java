@@ -2,6 +2,8 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.OlderRecords;
 import io.trijet.storage.SectorSalvage;
@@ -31,7 +33,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
     /// Above this number files are open only while they are read.
-    private static final int MAX_OPEN = 16;
+    private static final Tunable MAX_OPEN = new Tunable("KeptMessages.MAX_OPEN", 16, 1);
 
     private final StorageContext context;
     private final Disk disk;
@@ -77,7 +79,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
             if (isTemporary(name)) disk.delete(name);
             if (!name.matches(FILE_NAME)) continue;
             nextSequence = Long.parseLong(name) + 1;
-            var file = KeptFile.open(disk, name);
+            var file = KeptFile.open(disk, name, context.tuning());
             if (file.isPresent()) add(file.get());
             else unopened.add(name);
         }
@@ -120,6 +122,10 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
 
     Disk disk() {
         return disk;
+    }
+
+    Tuning tuning() {
+        return context.tuning();
     }
 
     KeyReader keyReader() {
@@ -392,7 +398,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         if (file.isOpen()) return;
         open.remove(file);
         open.add(file);
-        if (open.size() > MAX_OPEN) open.removeFirst().rest();
+        if (open.size() > context.tuned(MAX_OPEN)) open.removeFirst().rest();
     }
 
     @Override

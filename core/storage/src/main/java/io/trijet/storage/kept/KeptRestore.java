@@ -2,6 +2,8 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
@@ -14,18 +16,20 @@ import java.util.List;
 ///
 /// The new cluster assigns the positions and queue offsets from the end of its log on, so no kept record may lie there.
 public final class KeptRestore {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final Tunable PIECE_BYTES = new Tunable("KeptRestore.PIECE_BYTES", 1 << 20, 256);
 
     private final Disk backup;
     private final Disk target;
     private final KeyReader keyReader;
+    private final Tuning tuning;
     private boolean needsArchive;
 
     /// A message of a kept file.
     private record Message(QueueKey queue, long queueOffset, QueueEntry entry) {}
 
     /// Both disks are directories of a shard; the backup's is only read.
-    public KeptRestore(Disk backup, Disk shard, KeyReader keyReader) throws IOException {
+    public KeptRestore(Disk backup, Disk shard, KeyReader keyReader, Tuning tuning) throws IOException {
+        this.tuning = tuning;
         this.backup = backup;
         this.target = shard.directory(KeptBackup.DIRECTORY);
         this.keyReader = keyReader;
@@ -55,7 +59,7 @@ public final class KeptRestore {
     private void copy(Disk source, String name) throws IOException {
         try (var read = source.open(name);
                 var written = target.create(name, 0)) {
-            var piece = MemorySegment.ofArray(new byte[(int) Math.min(read.size(), PIECE_BYTES)]);
+            var piece = MemorySegment.ofArray(new byte[(int) Math.min(read.size(), tuning.get(PIECE_BYTES))]);
             for (long at = 0; at < read.size(); at += piece.byteSize()) {
                 var bytes = piece.asSlice(0, Math.min(piece.byteSize(), read.size() - at));
                 read.read(at, bytes);
@@ -67,7 +71,7 @@ public final class KeptRestore {
 
     /// Backups of earlier versions may have a file that is newer than their log.
     private void copyBelow(KeptFile file, long position) throws IOException {
-        var draft = new KeptDraft(target, file.from(), keyReader);
+        var draft = new KeptDraft(target, file.from(), keyReader, tuning);
         long record = -1;
         for (var message : messagesBelow(file, position)) {
             if (message.entry.record() != record) {

@@ -83,7 +83,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         this.log = log;
         this.queues = queues;
         this.kept = kept;
-        this.sizes = KeptCopy.Sizes.of(segmentBytes);
+        this.sizes = KeptCopy.Sizes.of(segmentBytes, context.tuning());
         this.failed = failed;
         log.continueInto(kept);
         kept.damage().onFound(this::repairSoon);
@@ -228,7 +228,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// would have to wait.
     public void compact() throws IOException {
         if (copying != null || kept.isEmpty() || !knowsTopics()) return;
-        var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes.maxBytes());
+        var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes.maxBytes(), context.tuning());
         if (!waste.isEmpty()) rewrite(List.copyOf(kept.files().subList(waste.first(), waste.end())));
     }
 
@@ -324,7 +324,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void named(KeptCopy copy, String name, Runnable whenDone) throws IOException {
-        var file = KeptFile.open(kept.disk(), name)
+        var file = KeptFile.open(kept.disk(), name, kept.tuning())
                 .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
         kept.add(file);
         queues.olderChanged(file.topics());

@@ -2,6 +2,7 @@
 package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class PeerCopies {
     void add(String name) throws IOException {
         var own = PREFIX + copies.size();
         disk.rename(name, own);
-        var copy = KeptFile.open(disk, own);
+        var copy = KeptFile.open(disk, own, Tuning.STANDARD);
         if (copy.isPresent()) copies.add(copy.get());
         else disk.delete(own);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import io.trijet.world.SimulatedNetwork;
@@ -87,7 +88,7 @@ final class IndexMemoryTest {
 
     @Test
     void a_queue_that_always_has_a_pending_entry_holds_no_memory_for_the_written_ones() {
-        var blocks = new RowBlocks(EntryBuffer.WORDS);
+        var blocks = new RowBlocks(EntryBuffer.WORDS, Tuning.STANDARD);
         var rows = new LongRows(blocks);
         rows.add(0, 0, 0);
         for (int row = 1; row <= 2_000; row++) {

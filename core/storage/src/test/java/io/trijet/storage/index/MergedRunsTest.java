@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.NodeId;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import io.trijet.world.NodeDied;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MergedRunsTest {
     private static final IndexConfig TINY = new IndexConfig(10, 1 << 20);
     /// Those that may wait for their force, and as many as are not worth merging.
-    private static final int FEW = RunFiles.MAX_UNSYNCED + MergeRule.FANOUT;
+    private static final int FEW = RunFiles.MAX_UNSYNCED + MergeRule.FANOUT.standard();
 
     private final World world = new World(1);
     private final SimulatedNode node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
@@ -113,7 +114,7 @@ final class MergedRunsTest {
         }
         keys.flush();
 
-        assertThat(node.meter().count(StorageMetric.INDEX_RUNS_MERGED)).isEqualTo(MergeRule.FANOUT);
+        assertThat(node.meter().count(StorageMetric.INDEX_RUNS_MERGED)).isEqualTo(MergeRule.FANOUT.standard());
         for (int message = 0; message < count; message += 997)
             assertThat(keys.query("topic#" + message, 2, 0, Long.MAX_VALUE))
                     .containsExactly(new KeyIndex.Hit(100L * message, 100L * message + 32, 1000 + message));
@@ -252,10 +253,12 @@ final class MergedRunsTest {
         long written = 0;
         for (int i = 0; i < 32_768; i++) {
             sizes.add(run);
-            for (var range = MergeRule.next(sizes); !range.isEmpty(); range = MergeRule.next(sizes)) {
+            for (var range = MergeRule.next(sizes, Tuning.STANDARD);
+                    !range.isEmpty();
+                    range = MergeRule.next(sizes, Tuning.STANDARD)) {
                 var merged = sizes.subList(range.from(), range.until());
                 long bytes = merged.stream().mapToLong(Long::longValue).sum();
-                assertThat(bytes).isLessThanOrEqualTo(MergeRule.MAX_BYTES);
+                assertThat(bytes).isLessThanOrEqualTo(MergeRule.MAX_BYTES.standard());
                 written += bytes;
                 merged.clear();
                 sizes.add(range.from(), bytes);

@@ -3,6 +3,7 @@ package io.trijet.storage.kept;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Tuning;
 import io.trijet.storage.kept.KeptCompactionRule.Load;
 import io.trijet.storage.kept.KeptCompactionRule.Range;
 import java.util.ArrayList;
@@ -17,12 +18,12 @@ final class KeptCompactionRuleTest {
 
     @Test
     void a_file_is_written_again_once_less_than_half_of_it_is_served() {
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 400, true), FULL), MAX)
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 400, true), FULL), MAX, Tuning.STANDARD)
                         .isEmpty())
                 .isTrue();
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 399, true), FULL), MAX))
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 399, true), FULL), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, true)), MAX)
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, true)), MAX, Tuning.STANDARD)
                         .isEmpty())
                 .as("the last one is left alone")
                 .isTrue();
@@ -33,14 +34,15 @@ final class KeptCompactionRuleTest {
         var files = new ArrayList<>(Collections.nCopies(7, SMALL));
         files.add(new Load(100, 90, true));
         files.addAll(Collections.nCopies(8, SMALL));
-        assertThat(KeptCompactionRule.find(files, MAX).isEmpty()).isTrue();
+        assertThat(KeptCompactionRule.find(files, MAX, Tuning.STANDARD).isEmpty())
+                .isTrue();
         files.add(FULL);
-        assertThat(KeptCompactionRule.find(files, MAX)).isEqualTo(new Range(8, 16));
+        assertThat(KeptCompactionRule.find(files, MAX, Tuning.STANDARD)).isEqualTo(new Range(8, 16));
     }
 
     @Test
     void a_file_without_keys_is_written_again_also_the_last() {
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 700, false)), MAX))
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 700, false)), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
     }
 }

@@ -15,6 +15,7 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Meter;
+import io.trijet.environment.Tuning;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.buffer.ClientPortMemory;
 import io.trijet.runtime.buffer.ConnectionMemory;
@@ -73,7 +74,7 @@ public final class Listener implements AutoCloseable {
             Clock clock,
             Meter meter,
             MemoryBudget memory) {
-        this.inFlight = new InFlightLimit(clock, memory);
+        this.inFlight = new InFlightLimit(clock, memory, Tuning.STANDARD);
         this.loops = loops;
         this.limits = limits;
         this.openFiles = openFiles;

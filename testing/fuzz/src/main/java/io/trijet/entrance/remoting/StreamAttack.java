@@ -8,6 +8,7 @@ import io.trijet.config.RemotingLimits;
 import io.trijet.environment.Clock;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tuning;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.FrameCodec;
@@ -82,8 +83,8 @@ public final class StreamAttack implements FuzzTarget {
         var clients = new ClientChannels(channel.eventLoop(), shortTurns(channel.eventLoop()), STANDING);
         var memory = MemoryBudget.standard();
         new ClientPortMemory(memory, counts.meter(), counts.refusals()).open(channel);
-        var connection =
-                new NettyConnection(channel, outbox, new InFlightLimit(STANDING, MemoryBudget.standard()).newWindow());
+        var connection = new NettyConnection(
+                channel, outbox, new InFlightLimit(STANDING, MemoryBudget.standard(), Tuning.STANDARD).newWindow());
         channel.pipeline().addLast(new ClientChannel(LIMITS, handler, clients, connection, outbox, counts));
         for (int at = 0; at < stream.length && channel.isOpen(); at += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, at, Math.min(pieceBytes, stream.length - at)));

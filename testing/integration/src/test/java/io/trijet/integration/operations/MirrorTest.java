@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.remoting.CallerIdentity;
+import io.trijet.environment.Tuning;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.GrpcClients;
@@ -306,8 +307,8 @@ final class MirrorTest {
                 var runtime = new MirrorRuntime()) {
             first.createTopic(topic, 1);
             var options = new Mirror.Options("cut", topic, group, 0, Duration.ofMillis(200));
-            var end = runtime.start(
-                    new Mirror(options, site(runtime, first), site(runtime, second), runtime, listener)::run);
+            var end = runtime.start(new Mirror(
+                    options, site(runtime, first), site(runtime, second), runtime, listener, Tuning.STANDARD)::run);
             TestCluster.await("nothing to wait").until(() -> List.of(0L).equals(waiting.get()));
 
             second.kill("n0");
