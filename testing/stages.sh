@@ -78,7 +78,7 @@ stage_long-clusters() {
     if is_patient "$file"; then ! in_part "$file" 1 || patient+=("$file"); else ! in_part "$file" 2 || alone+=("$file"); fi
   done
   [ "$tested_build" != "$home" ] || train
-  for file in "${patient[@]}" "${alone[@]}"; do test_class "$file" "$(basename "$file" .java)" --include-tag long; done
+  for file in "${patient[@]}" "${alone[@]}"; do cluster_test "$file" --include-tag long; done
   await_shared
   ! in_part long-chaos 2 || job long-chaos briefly chaos --scenario rot-new --scenario kill-all
 }
@@ -111,12 +111,12 @@ unit_tests() {
 
 long_seeds() { when_idle long-seeds seeds "${TRIJET_SEEDS:-200}"; }
 
-# test_class FILE JOB OPTION...: runs the class in a process of its own, so that nothing of it is left beside the next.
-test_class() {
+# cluster_test FILE OPTION...: runs the class in a process of its own, so that nothing of it is left beside the next.
+cluster_test() {
   local module class start=(job)
   read -r module class < <(classes <<<"$1")
   if is_patient "$1"; then start=(among $(($(nproc) + 1))); else await_shared; fi
-  "${start[@]}" "$2" junit "$module" --select-class "$class" "${@:3}"
+  "${start[@]}" "${class##*.}" junit "$module" --select-class "$class" "${@:2}"
 }
 
 # junit MODULE OPTION...: runs its tests with JUnit's launcher, in the module's directory.
