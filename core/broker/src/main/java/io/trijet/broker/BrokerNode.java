@@ -17,6 +17,7 @@ import io.trijet.broker.node.NodeDirectory;
 import io.trijet.broker.node.NodeParts;
 import io.trijet.broker.node.NodeReplicas;
 import io.trijet.broker.node.ReplicaHandle;
+import io.trijet.broker.node.ReplicaProbe;
 import io.trijet.broker.node.ReplicationOpener;
 import io.trijet.broker.node.ShardOpener;
 import io.trijet.broker.upgrade.UpgradeOutcome;
@@ -303,10 +304,19 @@ public final class BrokerNode implements AutoCloseable {
 
     /// The same of one shard; empty while `view` does not have it.
     public Optional<NodeView.ShardView> view(String shardName) {
+        return visible(shardName).flatMap(ReplicaHandle::picture).map(ShardStatus::shard);
+    }
+
+    /// A reader of the shard's current state, for use on its lane; empty while `view` does not have the shard.
+    public Optional<ReplicaProbe> probe(String shardName) {
+        return visible(shardName).flatMap(ReplicaHandle::probe);
+    }
+
+    private Optional<ReplicaHandle> visible(String shardName) {
         int number = config.shardNumber(shardName);
         var all = replicas.all();
         if (number < 0 || number >= all.size() || config.added().isComing(number)) return Optional.empty();
-        return all.get(number).picture().map(ShardStatus::shard);
+        return Optional.of(all.get(number));
     }
 
     /// The shards for which this node has known no leader for longer than `patience`.

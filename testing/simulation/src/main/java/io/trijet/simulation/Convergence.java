@@ -2,18 +2,15 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.view.NodeView;
+import io.trijet.replication.Leadership;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.SnapshotWriter;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.world.LinkQuality;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -23,8 +20,6 @@ import java.util.zip.CRC32C;
 /// replicas.
 final class Convergence {
     private final SimulatedCluster cluster;
-    /// The broker states of each shard when the members were last asked.
-    private final Map<String, List<BrokerState>> states = new TreeMap<>();
 
     Convergence(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -34,9 +29,8 @@ final class Convergence {
     boolean nothingIsPending() {
         return cluster.shards().stream()
                         .allMatch(name -> cluster.leader(name)
-                                .flatMap(leader -> SimulatedCluster.shard(leader, name))
-                                .filter(shard -> shard.indexedEnd()
-                                        >= shard.replication().end())
+                                .flatMap(leader -> SimulatedCluster.positions(leader, name))
+                                .filter(shard -> shard.indexedEnd() >= shard.end())
                                 .isPresent())
                 && cluster.members().stream()
                         .allMatch(member -> member.machine().meter().gauge(BrokerMetric.TRANSACTIONS_PENDING) == 0);
@@ -50,38 +44,27 @@ final class Convergence {
         long end = -1;
         if (cluster.leader(name).isEmpty()) return false;
         for (var member : cluster.members()) {
-            var shard = SimulatedCluster.shard(member, name);
+            var shard = SimulatedCluster.positions(member, name);
             if (shard.isEmpty()) return false;
-            var view = shard.get().replication();
+            var view = shard.get();
             if (end >= 0 && view.end() != end) return false;
-            if (view.safeEnd() != view.end() || shard.get().indexedEnd() != view.end()) return false;
+            if (view.safeEnd() != view.end() || view.indexedEnd() != view.end()) return false;
             end = view.end();
         }
         return true;
     }
 
-    /// Asks the nodes now instead of using their last views. All must be in the same term at the same time:
-    /// during a transfer one is ahead of the others, and a new term takes a few messages to begin.
+    /// True if the replicas are also in the same term: during a transfer one is ahead of the others, and a new term
+    /// takes a few messages to begin.
     boolean logsEndTogether() {
-        if (!replicasAreEqual()) return false;
-        long asked = cluster.world().nanos();
-        Map<String, TreeSet<String>> ends = new TreeMap<>();
-        states.clear();
-        var answers = new int[1];
-        for (var member : cluster.members())
-            member.broker().orElseThrow().look(view -> {
-                answers[0]++;
-                for (var shard : view.shards()) {
-                    var replication = shard.replication();
-                    ends.computeIfAbsent(shard.name(), _ -> new TreeSet<>())
-                            .add(replication.leadership().term() + ":" + replication.end() + ":" + shard.indexedEnd());
-                    states.computeIfAbsent(shard.name(), _ -> new ArrayList<>()).add(shard.state());
-                }
-            });
-        boolean allAnswered =
-                cluster.world().runUntil(() -> answers[0] == cluster.members().size(), RunPlan.SECOND);
-        boolean atOnce = cluster.world().nanos() - asked < LinkQuality.PERFECT.minDelayNanos();
-        return allAnswered && atOnce && ends.values().stream().allMatch(one -> one.size() == 1);
+        return replicasAreEqual() && cluster.shards().stream().allMatch(this::hasOneTerm);
+    }
+
+    private boolean hasOneTerm(String shard) {
+        var terms = cluster.members().stream()
+                .flatMap(member -> SimulatedCluster.leadership(member, shard).stream())
+                .map(Leadership::term);
+        return terms.distinct().count() == 1;
     }
 
     boolean areStatesEqual() {
@@ -92,11 +75,15 @@ final class Convergence {
 
     /// Once the logs end together: what the members made of them must be equal, byte for byte.
     void checkStates(Consumer<Violation> violated) {
-        states.forEach((shard, all) -> {
-            var different = all.stream().map(Convergence::written).distinct().toList();
+        for (var shard : cluster.shards()) {
+            var different = cluster.members().stream()
+                    .map(member -> written(
+                            SimulatedCluster.shard(member, shard).orElseThrow().state()))
+                    .distinct()
+                    .toList();
             if (different.size() > 1)
                 violated.accept(new Violation("states are identical", shard + " has " + different));
-        });
+        }
     }
 
     private static String written(BrokerState state) {

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.NodeId;
+import io.trijet.shard.config.NodeList;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SettingsTable;
 import io.trijet.simulation.checker.Allowance;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -33,6 +35,16 @@ final class EntitlementWatcher {
     private final TreeMap<Long, SettingsTable> tables = new TreeMap<>();
     private final Map<NodeId, Files> files = new HashMap<>();
     private final List<Allowance.Period> periods = new ArrayList<>();
+    private List<Observed> observed = List.of();
+    private long previousLookNanos;
+
+    /// Everything about a machine on which the allowance depends. It rarely changes between two looks.
+    private record Observed(
+            Optional<SettingsTable> settings,
+            Optional<NodeList> nodes,
+            boolean isAbsent,
+            Retention.Limits file,
+            boolean isFileSettled) {}
 
     /// The file of one machine since `sinceNanos`, and those of its files that the cluster may still go by.
     private static final class Files {
@@ -51,7 +63,8 @@ final class EntitlementWatcher {
 
     void start() {
         var faults = cluster.plan().faults();
-        if (faults.contains(Fault.OTHER_FILES) || faults.contains(Fault.EDIT_SETTINGS)) look();
+        if (faults.contains(Fault.OTHER_FILES) || faults.contains(Fault.EDIT_SETTINGS))
+            cluster.world().observe(LOOK_NANOS, this::look);
     }
 
     /// What retention was allowed to delete up to now.
@@ -82,7 +95,15 @@ final class EntitlementWatcher {
     }
 
     private void look() {
-        cluster.world().after(LOOK_NANOS, this::look);
+        var now = new ArrayList<Observed>();
+        for (var member : cluster.members()) now.add(observe(member));
+        if (!now.equals(observed)) update();
+        observed = now;
+        previousLookNanos = cluster.world().nanos();
+    }
+
+    private void update() {
+
         var running = cluster.members().stream()
                 .flatMap(member -> member.broker().stream())
                 .toList();
@@ -115,16 +136,31 @@ final class EntitlementWatcher {
                 .ifPresent(oldest -> tables.headMap(oldest).clear());
     }
 
-    private void lookAtFile(SimulatedMember member) {
+    private Observed observe(SimulatedMember member) {
         var file = fileOf(member);
         var known = files.computeIfAbsent(member.id(), _ -> new Files(file));
         long now = cluster.world().nanos();
         if (!file.equals(known.current) || !member.isServing()) known.sinceNanos = now;
         known.current = file;
+        return new Observed(
+                member.broker().map(broker -> broker.catalog().settings()),
+                member.broker().map(BrokerNode::nodeList),
+                member.isAbsent(),
+                file,
+                isSettled(known));
+    }
+
+    private boolean isSettled(Files known) {
+        return cluster.world().nanos() - known.sinceNanos > LATE_NANOS;
+    }
+
+    private void lookAtFile(SimulatedMember member) {
+        var known = Objects.requireNonNull(files.get(member.id()));
+        var file = known.current;
         boolean isRecorded = cluster.members().size() == 1
                 || tables.values().stream()
                         .allMatch(table -> recorded(member.id(), table).equals(List.of(file)));
-        if (isRecorded && now - known.sinceNanos > LATE_NANOS) known.possible.clear();
+        if (isRecorded && isSettled(known)) known.possible.clear();
         known.possible.add(file);
     }
 
@@ -176,7 +212,7 @@ final class EntitlementWatcher {
             if (last.maxBytes() == maxBytes && last.keepNanos() == judgedNanos) return;
             periods.set(periods.size() - 1, last.until(cluster.world().nanos()));
         }
-        long from = periods.isEmpty() ? 0 : cluster.world().nanos() - LOOK_NANOS;
+        long from = periods.isEmpty() ? 0 : previousLookNanos;
         periods.add(new Allowance.Period(from, Long.MAX_VALUE, maxBytes, judgedNanos));
     }
 }

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.broker.node.ReplicaProbe;
 import io.trijet.environment.NodeId;
-import io.trijet.replication.ReplicationView;
 import io.trijet.simulation.checker.ClientHistory;
 import io.trijet.storage.Retention;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Checks that every replica deletes expired data in bounded time, even if nothing more is written.
 final class IdleLog {
     /// Beyond the retention itself: for two checkpoints, the indexes, and a round each of leader and follower.
     private static final long DELETION_NANOS = 30 * RunPlan.SECOND;
-    private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
+    private static final long LOOK_NANOS = 97 * RunPlan.MILLI;
     private static final long SEND_NANOS = 90 * RunPlan.SECOND;
 
     private final SimulatedCluster cluster;
@@ -56,8 +54,8 @@ final class IdleLog {
 
     private long leaderEnd() {
         return cluster.leader()
-                .flatMap(leader -> view(leader, SimulatedCluster.SHARD))
-                .map(ReplicationView::end)
+                .flatMap(leader -> SimulatedCluster.positions(leader, SimulatedCluster.SHARD))
+                .map(ReplicaProbe.Positions::end)
                 .orElse(0L);
     }
 
@@ -80,14 +78,10 @@ final class IdleLog {
         var found = new ArrayList<String>();
         for (var member : cluster.members())
             for (var shard : cluster.shards())
-                view(member, shard)
+                SimulatedCluster.positions(member, shard)
                         .filter(log -> log.end() - log.start() > maxBytes)
                         .ifPresent(log ->
                                 found.add(member.id() + " has " + shard + " from " + log.start() + " to " + log.end()));
         return found;
-    }
-
-    private static Optional<ReplicationView> view(SimulatedMember member, String shard) {
-        return SimulatedCluster.shard(member, shard).map(NodeView.ShardView::replication);
     }
 }

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.broker.node.ReplicaProbe;
 import io.trijet.consensus.Generation;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.replication.ReplicationView;
 import io.trijet.simulation.checker.LogGrowth;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
@@ -16,9 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Checks invariants while the cluster runs: the safe end never decreases while a process lives, no two processes lead
-/// in one term, and each member's positions are consistent. Inspects every member every few virtual milliseconds.
+/// in one term, and each member's positions are consistent. It only reads, so it does not change the run.
 final class InvariantWatcher {
     private static final long LOOK_NANOS = 50 * RunPlan.MILLI;
 
@@ -32,6 +32,7 @@ final class InvariantWatcher {
     private final Map<Term, Life> leaders = new HashMap<>();
     private final Map<String, Long> terms = new TreeMap<>();
     private final long[] opened;
+    private final LongSupplier[] openedNow;
 
     /// One process of one member, for one of its shards.
     private record Life(NodeId node, int number, String shard) {}
@@ -46,79 +47,62 @@ final class InvariantWatcher {
         this.violated = violated;
         world = cluster.world();
         opened = new long[cluster.members().size()];
+        openedNow = cluster.members().stream()
+                .map(member -> member.machine().meter().reader(ReplicationMetric.TERMS_OPENED))
+                .toArray(LongSupplier[]::new);
     }
 
     void start() {
-        world.after(LOOK_NANOS, this::look);
+        world.observe(LOOK_NANOS, this::look);
         world.invariant(this::lookAtNewLeaders);
     }
 
-    private void look() {
+    void look() {
         cluster.members().forEach(this::look);
-        world.after(LOOK_NANOS, this::look);
     }
 
     /// Called after every event: checks new leaders before they can do much in their term.
     private void lookAtNewLeaders() {
         for (int i = 0; i < opened.length; i++) {
-            var member = cluster.members().get(i);
-            long now = member.machine().meter().count(ReplicationMetric.TERMS_OPENED);
+            long now = openedNow[i].getAsLong();
             if (now == opened[i]) continue;
             opened[i] = now;
-            look(member);
+            look(cluster.members().get(i));
         }
     }
 
     private void look(SimulatedMember member) {
-        if (!member.isServing()) return;
-        int process = member.machine().processes();
-        long givenUpBefore = givenUpCount(member);
-        member.broker()
-                .ifPresent(broker -> broker.look(view -> {
-                    forgetGivenUp(member);
-                    seen(member.id(), process, view);
-                    // With several loops, a part of the view may be older than the deletion.
-                    if (givenUpCount(member) != givenUpBefore) forgetSafeEnds(member);
-                }));
-    }
-
-    private static long givenUpCount(SimulatedMember member) {
-        return member.machine().meter().count(ReplicationMetric.COPIES_GIVEN_UP);
-    }
-
-    private void forgetSafeEnds(SimulatedMember member) {
-        safeEnds.keySet().removeIf(life -> life.node().equals(member.id()));
+        forgetGivenUp(member);
+        for (var shard : cluster.shards())
+            SimulatedCluster.positions(member, shard).ifPresent(positions -> seen(member, shard, positions));
     }
 
     /// Resets the state of replicas that the member deleted because they moved to other nodes.
     private void forgetGivenUp(SimulatedMember member) {
-        long now = givenUpCount(member);
+        long now = member.machine().meter().count(ReplicationMetric.COPIES_GIVEN_UP);
         Long before = givenUp.put(member.id(), now);
         if (before == null || before == now) return;
         cluster.situations().met(Situation.COPY_GIVEN_UP);
-        forgetSafeEnds(member);
+        safeEnds.keySet().removeIf(life -> life.node().equals(member.id()));
     }
 
-    private void seen(NodeId node, int number, NodeView view) {
-        for (var shard : view.shards()) {
-            var process = new Life(node, number, shard.name());
-            var replication = shard.replication();
-            growth.saw(shard.name(), replication.end(), world.nanos());
-            checkEnds(process, replication);
-            if (replication.leadership() instanceof Leadership.Leading(long term)) {
-                growth.sawLeader(shard.name(), term, replication.end(), world.nanos());
-                growth.sawStart(shard.name(), replication.start(), world.nanos());
-                checkLeader(process, term);
-            }
-            if (shard.indexedEnd() > replication.safeEnd())
-                report(
-                        "nothing unsafe is served",
-                        process + " has indexed up to " + shard.indexedEnd() + ", but the safe end is "
-                                + replication.safeEnd());
+    private void seen(SimulatedMember member, String shard, ReplicaProbe.Positions view) {
+        var process = new Life(member.id(), member.machine().processes(), shard);
+        growth.saw(shard, view.end(), world.nanos());
+        checkEnds(process, view);
+        if (view.leadership() instanceof Leadership.Leading(long term)) {
+            long byNanos = member.machine().lane(shard).settledNanos();
+            growth.sawLeader(shard, term, view.end(), byNanos);
+            growth.sawStart(shard, view.start(), byNanos);
+            checkLeader(process, term);
         }
     }
 
-    private void checkEnds(Life process, ReplicationView view) {
+    private void checkEnds(Life process, ReplicaProbe.Positions view) {
+        if (view.indexedEnd() > view.safeEnd())
+            report(
+                    "nothing unsafe is served",
+                    process + " has indexed up to " + view.indexedEnd() + ", but the safe end is " + view.safeEnd());
         Long before = safeEnds.put(process, view.safeEnd());
         if (before != null && view.safeEnd() < before && !mayRetreat.getAsBoolean())
             report("safe end never decreases", process + " went from " + before + " to " + view.safeEnd());

@@ -9,6 +9,9 @@ final class LivenessChecks {
     /// To ask after every event would cost more than most events.
     private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
 
+    /// The longer a wait lasts, the less often the condition is evaluated.
+    private static final long MAX_LOOK_NANOS = 47 * RunPlan.MILLI;
+
     private final SimulatedCluster cluster;
 
     LivenessChecks(SimulatedCluster cluster) {
@@ -18,12 +21,14 @@ final class LivenessChecks {
     void demand(String what, long withinNanos, BooleanSupplier holds) {
         var world = cluster.world();
         long endNanos = world.nanos() + withinNanos;
+        long pauseNanos = LOOK_NANOS;
         while (!holds.getAsBoolean()) {
             if (world.nanos() >= endNanos)
                 throw new Unmet(
                         what,
                         "not within " + withinNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
-            world.runFor(LOOK_NANOS);
+            world.runFor(pauseNanos);
+            pauseNanos = Math.min(pauseNanos + RunPlan.MILLI, MAX_LOOK_NANOS);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -84,6 +85,9 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--until-failure", description = "stop at the first seed that fails")
     private boolean untilFailure;
 
+    @Option(names = "--threads", description = "number of seeds that run at once (default: one per processor)")
+    private int threads = Runtime.getRuntime().availableProcessors();
+
     private final PrintStream out;
     private final PrintStream err;
     private final LongSupplier realNanos;
@@ -92,6 +96,7 @@ public final class Main implements Callable<Integer> {
     private long failed;
     private RunFigures figures = RunFigures.NONE;
     private final Situations situations = new Situations();
+    private final PhaseCosts costs = new PhaseCosts();
 
     /// `cpuNanos` returns the CPU time of this process.
     Main(PrintStream out, PrintStream err, LongSupplier realNanos, LongSupplier cpuNanos) {
@@ -101,7 +106,7 @@ public final class Main implements Callable<Integer> {
         this.cpuNanos = cpuNanos;
     }
 
-    /// The only real clocks in this module, for progress output and CPU time.
+    /// Real clocks serve only the progress output and the time limit.
     public static void main(String[] arguments) {
         var main = new Main(System.out, System.err, System::nanoTime, Main::cpuNanosOfThisProcess);
         System.exit(new CommandLine(main).execute(arguments));
@@ -129,10 +134,14 @@ public final class Main implements Callable<Integer> {
             err.println("--nodes needs --mode raft and must be 1 to " + MAX_NODES + ", was " + nodes);
             return CommandLine.ExitCode.USAGE;
         }
+        if (threads < 1) {
+            err.println("--threads must be at least 1, was " + threads);
+            return CommandLine.ExitCode.USAGE;
+        }
         var choice = new RunOptions(
                 chosen, faultSeconds * RunPlan.SECOND, with, without, given(producers), given(consumers), given(nodes));
         long started = realNanos.getAsLong();
-        if (seed != null) runAlone(seed, choice);
+        if (seed != null) examine(seed, choice);
         else runMany(choice, started);
         summarize(realNanos.getAsLong() - started);
         return failed == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
@@ -146,26 +155,56 @@ public final class Main implements Callable<Integer> {
         return value == null ? OptionalInt.empty() : OptionalInt.of(value);
     }
 
-    private void runAlone(long number, RunOptions choice) {
-        var result = runOne(number, choice);
+    private void examine(long number, RunOptions choice) {
+        var result = runAlone(number, choice);
+        report(result, choice);
         describe(result);
-        if (!shrink || result.passed()) return;
-        var shrinker = new Shrinker(number, choice, result, smaller -> SimulationRun.of(number, smaller), err::println);
+        if (!shrink || result.passed() || hangs(result)) return;
+        var shrinker = new Shrinker(number, choice, result, smaller -> runAlone(number, smaller), err::println);
         var smallest = shrinker.shrink();
         out.println("smallest: " + command(number, smallest));
     }
 
-    private void runMany(RunOptions choice, long started) {
-        long until = minutes == null ? 0 : started + minutes * 60 * RunPlan.SECOND;
-        for (long i = 0; i < seeds || realNanos.getAsLong() < until; i++) {
-            runOne(firstSeed + i, choice);
-            if (untilFailure && failed > 0) {
-                out.println("stopped at seed " + (firstSeed + i) + ", after " + (i + 1) + " seeds");
-                return;
-            }
-            if ((i + 1) % PROGRESS_EVERY == 0)
-                err.println((i + 1) + " seeds, " + failed + " failed, " + perSecond(realNanos.getAsLong() - started));
+    private RunResult runAlone(long number, RunOptions choice) {
+        try (var runner = new SeedRunner(LongStream.of(number), choice, 1)) {
+            var result = runner.next();
+            costs.add(runner.costs());
+            return result;
         }
+    }
+
+    private void runMany(RunOptions choice, long started) {
+        var numbers = LongStream.iterate(firstSeed, number -> number + 1);
+        try (var runner =
+                new SeedRunner(minutes == null ? numbers.limit(Math.max(0, seeds)) : numbers, choice, threads)) {
+            if (reportAll(runner, choice, started)) reportMissing(choice);
+            costs.add(runner.costs());
+        }
+    }
+
+    /// Returns false if a failure ended the suite early.
+    private boolean reportAll(SeedRunner runner, RunOptions choice, long started) {
+        long forNanos = minutes == null ? 0 : minutes * 60L * RunPlan.SECOND;
+        for (long count = 1; count <= seeds || realNanos.getAsLong() - started < forNanos; count++) {
+            var result = runner.next();
+            report(result, choice);
+            if ((untilFailure && failed > 0) || hangs(result)) {
+                out.println("stopped at seed " + result.seed() + ", after " + count + " seeds");
+                return false;
+            }
+            if (count % PROGRESS_EVERY == 0)
+                err.println(count + " seeds, " + failed + " failed, " + perSecond(realNanos.getAsLong() - started)
+                        + ", " + cpuNanos.getAsLong() / RunPlan.SECOND + " CPU s");
+        }
+        return true;
+    }
+
+    private static boolean hangs(RunResult result) {
+        return result.violations().stream()
+                .anyMatch(violation -> violation.check().equals(SeedRunner.HANG));
+    }
+
+    private void reportMissing(RunOptions choice) {
         boolean isWhole = choice.with().isEmpty() && choice.without().isEmpty() && faultSeconds >= FAULT_SECONDS;
         boolean isLarge = seeds >= SEEDS_FOR_ALL_SITUATIONS && isWhole;
         for (var missing : situations.missing(choice.mode())) {
@@ -174,8 +213,8 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private RunResult runOne(long number, RunOptions choice) {
-        var result = SimulationRun.of(number, choice);
+    private void report(RunResult result, RunOptions choice) {
+        long number = result.seed();
         figures = figures.plus(result.figures());
         situations.add(result.situations());
         if (result.passed()) passed++;
@@ -183,7 +222,6 @@ public final class Main implements Callable<Integer> {
         for (var violation : result.violations())
             out.println("seed " + number + " " + result.plan().mode() + " " + violation + " | again: "
                     + command(number, choice));
-        return result;
     }
 
     private static String command(long number, RunOptions choice) {
@@ -203,6 +241,7 @@ public final class Main implements Callable<Integer> {
         for (var situation : Situation.values())
             out.printf(Locale.ROOT, "%-28s %,d%n", situation, situations.times(situation));
         situations.metrics().forEach((name, count) -> out.printf(Locale.ROOT, "%-28s %,d%n", name, count));
+        costs.print(out);
         out.println(perSecond(nanos));
         out.println(figures.perCpuMinute(cpuNanos.getAsLong()));
         out.println(passed + " passed, " + failed + " failed");

@@ -26,7 +26,6 @@ final class MemoryWatcher {
     private final Consumer<Violation> violated;
     /// Leaders do not know the heap of a node that joins later, or that has an earlier version.
     private final boolean areHeapsKnown;
-    private long nextLookNanos;
 
     MemoryWatcher(SimulatedCluster cluster, Consumer<Violation> violated) {
         this.cluster = cluster;
@@ -34,11 +33,8 @@ final class MemoryWatcher {
         areHeapsKnown = Collections.disjoint(cluster.plan().faults(), Set.of(Fault.CHANGE_VOTERS, Fault.UPGRADE));
     }
 
-    /// Adds no events to the run.
     void start() {
-        cluster.world().invariant(() -> {
-            if (cluster.world().nanos() < nextLookNanos) return;
-            nextLookNanos = cluster.world().nanos() + LOOK_NANOS;
+        cluster.world().observe(LOOK_NANOS, () -> {
             for (var member : cluster.members()) if (member.machine().isUp()) look(member);
         });
     }

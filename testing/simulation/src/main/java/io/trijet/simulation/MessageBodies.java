@@ -29,8 +29,12 @@ final class MessageBodies {
     }
 
     static int digest(MemorySegment body) {
+        return digest(body.toArray(ValueLayout.JAVA_BYTE));
+    }
+
+    private static int digest(byte[] body) {
         var crc = new CRC32();
-        crc.update(body.toArray(ValueLayout.JAVA_BYTE));
+        crc.update(body);
         return (int) crc.getValue();
     }
 
@@ -44,14 +48,14 @@ final class MessageBodies {
     }
 
     static ClientCall.Message message(MemorySegment stored, long at) {
-        var body = MessageCodec.body(stored, at);
+        var body = MessageCodec.body(stored, at).toArray(ValueLayout.JAVA_BYTE);
         long position = MessageCodec.physicalOffset(stored, at) & POSITION;
         return new ClientCall.Message(MessageCodec.queueOffset(stored, at), id(body), digest(body), position);
     }
 
-    private static String id(MemorySegment body) {
-        long bar = 0;
-        while (bar < body.byteSize() && body.get(ValueLayout.JAVA_BYTE, bar) != BAR) bar++;
-        return new String(body.asSlice(0, bar).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+    private static String id(byte[] body) {
+        int bar = 0;
+        while (bar < body.length && body[bar] != BAR) bar++;
+        return new String(body, 0, bar, StandardCharsets.UTF_8);
     }
 }

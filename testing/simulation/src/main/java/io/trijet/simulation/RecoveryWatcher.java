@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.replication.RecoveryStatus;
+import io.trijet.replication.ReplicationView;
 import io.trijet.simulation.checker.RecoveriesKeepTheRest;
 import io.trijet.simulation.checker.RunEvidence;
 import io.trijet.simulation.checker.Violation;
@@ -29,22 +29,23 @@ final class RecoveryWatcher {
     }
 
     void start() {
-        for (var member : cluster.members())
-            if (member.isServing()) member.broker().orElseThrow().look(this::seen);
-        cluster.world().after(LOOK_NANOS, this::start);
+        cluster.world().observe(LOOK_NANOS, () -> cluster.members().forEach(this::look));
     }
 
-    private void seen(NodeView view) {
-        for (var shard : view.shards()) {
-            var now = new Entered(
-                    shard.replication().recovery().generation().id(),
-                    cluster.world().nanos());
-            entered.merge(
-                    new Replica(view.self().name(), shard.name()),
-                    now,
-                    (before, _) -> before.generationId == now.generationId ? before : now);
-            furthestStarts.merge(shard.name(), shard.replication().start(), Math::max);
-        }
+    private void look(SimulatedMember member) {
+        for (var shard : cluster.shards())
+            SimulatedCluster.shard(member, shard).ifPresent(view -> seen(member, view.replication()));
+    }
+
+    private void seen(SimulatedMember member, ReplicationView view) {
+        var now = new Entered(
+                view.recovery().generation().id(),
+                member.machine().lane(view.shard()).settledNanos());
+        entered.merge(
+                new Replica(member.id().name(), view.shard()),
+                now,
+                (before, _) -> before.generationId == now.generationId ? before : now);
+        furthestStarts.merge(view.shard(), view.start(), Math::max);
     }
 
     void disksDestroyed() {

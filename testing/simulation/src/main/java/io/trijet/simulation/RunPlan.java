@@ -18,7 +18,7 @@ record RunPlan(
         int shards,
         long segmentBytes,
         RetentionPlan keeping,
-        LoadPlan load,
+        BasicLoad load,
         FaultIntensity intensity,
         Set<Fault> faults) {
     static final long MILLI = 1_000_000;
@@ -58,7 +58,7 @@ record RunPlan(
                 itsShards,
                 segmentBytes,
                 keeping,
-                load.reduced(load.queues(), 0),
+                load.reduced(load.queues(), 0).eased(),
                 FaultIntensity.NONE,
                 Set.of());
     }
@@ -103,7 +103,7 @@ record RunPlan(
                 chosen == ReplicationMode.RAFT ? shards(world, faults) : 1,
                 segmentBytes,
                 keeping(retention, faults, world),
-                LoadPlan.draw(world.random("load plan"), isShort, choice),
+                BasicLoad.draw(world.random("load plan"), isShort, choice),
                 FaultIntensity.draw(world.random("intensity"), choice.faultNanos()),
                 faults);
         if (faults.contains(Fault.MIRROR))
@@ -141,7 +141,7 @@ record RunPlan(
     private RunPlan lightened(int fewerNodes) {
         int fewerShards = shards == 3 || faults.contains(Fault.ADD_SHARD) ? 2 : 1;
         return new RunPlan(
-                mode, flush, fewerNodes, fewerShards, segmentBytes, keeping, LoadPlan.LIGHT, intensity, faults);
+                mode, flush, fewerNodes, fewerShards, segmentBytes, keeping, BasicLoad.LIGHT, intensity, faults);
     }
 
     /// Half of the seeds have the default mode: growth, zones and version 5 clients run only there.

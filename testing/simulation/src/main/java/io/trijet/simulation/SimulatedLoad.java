@@ -87,6 +87,11 @@ final class SimulatedLoad {
         pops.start();
     }
 
+    /// After the repair: see `BasicLoad.eased`.
+    void ease() {
+        producers.forEach(SimulatedProducer::ease);
+    }
+
     /// True once every producer has had one more send acknowledged from now on.
     BooleanSupplier isAcknowledgedAgain() {
         List<Long> before =

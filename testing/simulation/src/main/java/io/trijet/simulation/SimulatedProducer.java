@@ -17,17 +17,24 @@ import java.util.Optional;
 final class SimulatedProducer extends SimulatedApplication {
     private static final int MAX_ATTEMPTS = 3;
     private static final int MAX_BATCH = 5;
+    private static final int MESSAGES_BEFORE_EASING = 50;
     private static final long AFTER_FAILURE_NANOS = 50 * RunPlan.MILLI;
 
     private final ClientHistory history;
     private final String topic;
     private int sequence;
+    private int easedFrom = Integer.MAX_VALUE;
     private long acknowledged;
 
     SimulatedProducer(SimulatedClient caller, String topic, ClientHistory history) {
         super(caller, topic, "producer " + caller.self());
         this.topic = topic;
         this.history = history;
+    }
+
+    /// Slows down after a last stretch at full speed.
+    void ease() {
+        easedFrom = sequence + MESSAGES_BEFORE_EASING;
     }
 
     long acknowledged() {
@@ -62,9 +69,9 @@ final class SimulatedProducer extends SimulatedApplication {
             switch (outcome) {
                 case OK -> {
                     acknowledged += load.drafts().size();
-                    pause(plan.load().pauseNanos());
+                    pause();
                 }
-                case STORED -> pause(plan.load().pauseNanos());
+                case STORED -> pause();
                 case FAIL, UNKNOWN -> failed(load, attempt);
             }
         });
@@ -94,7 +101,10 @@ final class SimulatedProducer extends SimulatedApplication {
                 }));
     }
 
-    private void pause(long nanos) {
+    private void pause() {
+        long nanos = sequence < easedFrom
+                ? plan.load().pauseNanos()
+                : plan.load().eased().pauseNanos();
         world.after(chance.nextLong(2 * nanos), this::next);
     }
 

@@ -5,6 +5,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.simulation.PhaseCosts.Phase;
 import io.trijet.simulation.checker.Checks;
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.LogGrowth;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Runs one seed: creates a cluster, applies load and faults, repairs everything, waits until the cluster works again,
@@ -91,15 +93,23 @@ final class SimulationRun {
 
     static RunResult of(long seed, RunOptions choice) {
         var world = new World(seed);
-        var plan = RunPlan.draw(world, choice);
-        return plan.faults().contains(Fault.MIRROR)
-                ? new MirrorRun(world, plan).run()
-                : new SimulationRun(world, plan).run();
+        return of(world, RunPlan.draw(world, choice), _ -> {});
     }
 
-    RunResult run() {
+    /// `began` receives each phase after the first.
+    static RunResult of(World world, RunPlan plan, Consumer<Phase> began) {
+        if (!plan.faults().contains(Fault.MIRROR)) return new SimulationRun(world, plan).run(began);
+        began.accept(Phase.MIRROR);
+        return new MirrorRun(world, plan).run();
+    }
+
+    SimulatedCluster cluster() {
+        return cluster;
+    }
+
+    RunResult run(Consumer<Phase> began) {
         try {
-            perform();
+            perform(began);
         } catch (LivenessChecks.Unmet unmet) {
             violations.add(unmet.violation());
         } catch (IOException | RuntimeException | AssertionError e) {
@@ -122,7 +132,7 @@ final class SimulationRun {
                 world.nanos());
     }
 
-    private void perform() throws IOException {
+    private void perform(Consumer<Phase> began) throws IOException {
         form();
         version5.start();
         pressure.start();
@@ -142,16 +152,23 @@ final class SimulationRun {
         addition.start();
         var finishEdits = SimulatedEdits.start(cluster, demands);
         fifo.start();
+        began.accept(Phase.FAULTS);
         runFaults();
+        began.accept(Phase.RECOVER);
         faults.repair();
+        load.ease();
         recover();
         finishEdits.run();
         backups.finish();
+        began.accept(Phase.SETTLE);
         settle();
+        began.accept(Phase.JUDGE);
         judge();
+        began.accept(Phase.RESTORE);
         // Outside of raft a leader that was replaced may not know it, and confirms an old end.
         boolean isBinding = promise().acknowledgedSurvives() && !operator.hasPromoted();
         backups.restore(load.history(), isBinding);
+        began.accept(Phase.IDLE_LOG);
         new IdleLog(cluster, demands).check(entitlement);
     }
 
@@ -217,7 +234,7 @@ final class SimulationRun {
 
     /// Recoveries may meet only now, or have been asked for too late.
     private void restoreVoters() {
-        // Views are up to half a second old, and a last command may be under way.
+        // A last command may be under way.
         world.runFor(RunPlan.SECOND);
         rescuer.lookAfter(cluster.members(), recovered::isRestored);
         demands.demand("all vote again after a forced recovery", RECOVER_NANOS, recovered::isRestored);
@@ -230,7 +247,7 @@ final class SimulationRun {
         version5.endTransactions();
         load.finish(convergence::nothingIsPending);
         version5.finish();
-        // Views are up to half a second old.
+        // The last offset commits are still to be written.
         world.runFor(RunPlan.SECOND);
         memory.checkReleased();
         // The last messages may take the place of others.
@@ -254,8 +271,10 @@ final class SimulationRun {
         // During the read another member may have become leader and begun a term.
         demands.demand("replicas are equal at the end", SETTLE_NANOS, convergence::logsEndTogether);
         // A leader's state has a change a moment before its log has the record.
-        if (!convergence.areStatesEqual())
+        if (!convergence.areStatesEqual()) {
+            world.runFor(RunPlan.MILLI);
             demands.demand("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
+        }
         convergence.checkStates(this::violated);
         recoveries = cluster.recoveries();
         for (var member : cluster.members()) {

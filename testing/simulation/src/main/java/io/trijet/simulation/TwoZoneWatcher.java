@@ -4,19 +4,18 @@ package io.trijet.simulation;
 import io.trijet.broker.view.NodeView;
 import io.trijet.consensus.Generation;
 import io.trijet.replication.Leadership;
+import io.trijet.replication.ReplicationView;
 import io.trijet.simulation.checker.Violation;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Checks under `ack-zones = 2` that everything below a leader's safe end is on disk in two zones.
 ///
-/// It compares a leader's safe end with what the members have persisted a moment *later*. It therefore checks only
-/// periods in which every member keeps running and responding, and only a safe end that has advanced under one leader.
+/// It checks only periods in which every member keeps running, and only a safe end that has advanced under one leader.
 final class TwoZoneWatcher {
     private static final long LOOK_NANOS = 200 * RunPlan.MILLI;
 
@@ -24,8 +23,7 @@ final class TwoZoneWatcher {
 
     private final SimulatedCluster cluster;
     private final Consumer<Violation> violated;
-    /// The last rounds of views in a row, the youngest last.
-    private final ArrayDeque<List<NodeView>> rounds = new ArrayDeque<>();
+    private Map<Lead, Long> safeEnds = Map.of();
     private List<Integer> processes = List.of();
 
     TwoZoneWatcher(SimulatedCluster cluster, Consumer<Violation> violated) {
@@ -34,62 +32,49 @@ final class TwoZoneWatcher {
     }
 
     void start() {
-        if (cluster.zones().needsTwoZones()) look();
+        if (cluster.zones().needsTwoZones()) cluster.world().observe(LOOK_NANOS, this::look);
     }
 
     private void look() {
-        var views = new ArrayList<NodeView>();
-        for (var member : cluster.members())
-            if (member.isServing()) member.broker().orElseThrow().look(views::add);
-        cluster.world().after(LOOK_NANOS, () -> {
-            seen(List.copyOf(views));
-            look();
-        });
-    }
-
-    private void seen(List<NodeView> views) {
-        var now = cluster.members().stream()
+        var running = cluster.members().stream()
+                .filter(member -> member.broker().isPresent())
                 .map(member -> member.machine().processes())
                 .toList();
-        boolean isWhole = views.size() == now.size() && now.equals(processes);
-        processes = now;
-        if (!isWhole) rounds.clear();
-        else rounds.add(views);
-        if (rounds.size() < 3) return;
-        var before = safeEnds(rounds.remove());
-        safeEnds(rounds.getFirst()).forEach((lead, safeEnd) -> {
+        boolean isWhole = running.size() == cluster.members().size() && running.equals(processes);
+        processes = running;
+        var before = safeEnds;
+        safeEnds = isWhole ? safeEnds() : Map.of();
+        safeEnds.forEach((lead, safeEnd) -> {
             if (safeEnd > before.getOrDefault(lead, Long.MAX_VALUE)) check(lead, safeEnd);
         });
     }
 
-    private static Map<Lead, Long> safeEnds(List<NodeView> views) {
+    private Map<Lead, Long> safeEnds() {
         var ends = new LinkedHashMap<Lead, Long>();
-        for (var view : views)
-            for (var shard : view.shards())
-                if (shard.replication().recovery().isRestored()
-                        && shard.replication().leadership() instanceof Leadership.Leading(long term))
-                    ends.put(
-                            new Lead(
-                                    shard.name(),
-                                    term,
-                                    shard.replication().recovery().generation()),
-                            shard.replication().safeEnd());
+        for (var member : cluster.members())
+            for (var shard : cluster.shards())
+                if (SimulatedCluster.leadership(member, shard).orElse(null) instanceof Leadership.Leading(long term))
+                    view(member, shard)
+                            .filter(led -> led.recovery().isRestored())
+                            .ifPresent(led -> ends.put(
+                                    new Lead(shard, term, led.recovery().generation()), led.safeEnd()));
         return ends;
+    }
+
+    private static Optional<ReplicationView> view(SimulatedMember member, String shard) {
+        return SimulatedCluster.shard(member, shard).map(NodeView.ShardView::replication);
     }
 
     private void check(Lead lead, long safeEnd) {
         var shard = lead.shard;
         var zones = new TreeSet<String>();
-        for (var view : rounds.getLast()) {
-            var own = view.shards().stream()
-                    .filter(one -> one.name().equals(shard))
-                    .findFirst();
+        for (var member : cluster.members()) {
+            var own = view(member, shard);
             // A new shard is not in a view yet, and a replica may have lost its log to damage.
-            if (own.isEmpty() || !own.get().replication().trouble().isEmpty()) return;
+            if (own.isEmpty() || !own.get().trouble().isEmpty()) return;
             // A forced recovery may have truncated it since.
-            if (!own.get().replication().recovery().generation().equals(lead.generation)) return;
-            if (own.get().replication().persistedEnd() >= safeEnd)
-                zones.add(cluster.zones().of(view.self()));
+            if (!own.get().recovery().generation().equals(lead.generation)) return;
+            if (own.get().persistedEnd() >= safeEnd) zones.add(cluster.zones().of(member.id()));
         }
         if (zones.size() >= 2) cluster.situations().met(Situation.SAFE_IN_TWO_ZONES);
         else

@@ -94,7 +94,7 @@ final class Scene {
                 grows ? 3 : 1,
                 segmentBytes,
                 keeping,
-                new LoadPlan(1, 1, 1, 64, RunPlan.MILLI, false),
+                new BasicLoad(1, 1, 1, 64, RunPlan.MILLI, false),
                 FaultIntensity.NONE,
                 grows ? Set.of(Fault.CHANGE_VOTERS) : Set.of());
         cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);

@@ -30,7 +30,7 @@ final class SlowMachinesTest {
                 3,
                 64 * 1024,
                 RetentionPlan.EVERYTHING,
-                new LoadPlan(1, 1, 1, 64, RunPlan.MILLI, false),
+                new BasicLoad(1, 1, 1, 64, RunPlan.MILLI, false),
                 FaultIntensity.NONE,
                 Set.of());
         var cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);

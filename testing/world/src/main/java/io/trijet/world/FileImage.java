@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 
 /// The content of one simulated file in two versions, in the page cache and on the medium, tracked per 512-byte sector.
@@ -30,7 +31,7 @@ final class FileImage {
     private final List<MemorySegment> outgrown = new ArrayList<>();
     private final List<Snapshot> fsyncing = new ArrayList<>();
 
-    private Runnable whenResized = () -> {};
+    private IntConsumer whenResized = _ -> {};
 
     /// The sectors that an fsync must make durable.
     static final class Snapshot {
@@ -62,8 +63,8 @@ final class FileImage {
         return count;
     }
 
-    /// `listener` runs whenever `allocatedSectors` may have changed.
-    void whenResized(Runnable listener) {
+    /// `listener` receives each change of `allocatedSectors`.
+    void whenResized(IntConsumer listener) {
         whenResized = listener;
     }
 
@@ -111,8 +112,8 @@ final class FileImage {
             write(size, zeros);
             int keep = sectorOf(size + SECTOR - 1);
             allocated.clear(keep, Math.max(keep, sectorOf(old + SECTOR - 1)));
+            whenResized.accept(allocated.cardinality() - allocatedSectors);
             allocatedSectors = allocated.cardinality();
-            whenResized.run();
         }
         length = size;
     }
@@ -131,10 +132,22 @@ final class FileImage {
 
     /// Begins an fsync of the sectors that are dirty now.
     Snapshot beginFsync() {
-        int[] sectors = dirty.stream().toArray();
+        var sectors = new int[dirty.cardinality()];
         var content = new byte[sectors.length * SECTOR];
-        for (int i = 0; i < sectors.length; i++)
-            MemorySegment.copy(cached, ValueLayout.JAVA_BYTE, (long) sectors[i] * SECTOR, content, i * SECTOR, SECTOR);
+        int count = 0;
+        int sector = dirty.nextSetBit(0);
+        while (sector >= 0) {
+            int end = dirty.nextClearBit(sector);
+            MemorySegment.copy(
+                    cached,
+                    ValueLayout.JAVA_BYTE,
+                    (long) sector * SECTOR,
+                    content,
+                    count * SECTOR,
+                    (end - sector) * SECTOR);
+            while (sector < end) sectors[count++] = sector++;
+            sector = dirty.nextSetBit(end);
+        }
         dirty.clear();
         var snapshot = new Snapshot(length, sectors, content);
         fsyncing.add(snapshot);
@@ -165,7 +178,7 @@ final class FileImage {
         int sector = sectorOf(position);
         if (!dirty.get(sector) || isFsyncing(sector)) return;
         dirty.clear(sector);
-        if (!isLost) settle(sector, cached, (long) sector * SECTOR);
+        if (!isLost) settle(sector);
     }
 
     /// Power cut: each sector without a completed fsync independently survives or is lost, and so does the length.
@@ -181,7 +194,7 @@ final class FileImage {
         }
         fsyncing.clear();
         for (int sector = dirty.nextSetBit(0); sector >= 0; sector = dirty.nextSetBit(sector + 1)) {
-            if (chance.nextDouble() < survival) settle(sector, cached, (long) sector * SECTOR);
+            if (chance.nextDouble() < survival) settle(sector);
             else lost++;
         }
         if (chance.nextDouble() < survival) durableLength = length;
@@ -272,9 +285,9 @@ final class FileImage {
 
     private void showPlatter(int sector) {
         long from = (long) sector * SECTOR;
-        cached.asSlice(from, SECTOR).fill((byte) 0);
         if (from + SECTOR <= durable.length)
             MemorySegment.copy(durable, (int) from, cached, ValueLayout.JAVA_BYTE, from, SECTOR);
+        else cached.asSlice(from, SECTOR).fill((byte) 0);
     }
 
     private boolean isFsyncing(int sector) {
@@ -283,22 +296,30 @@ final class FileImage {
     }
 
     private void settle(Snapshot snapshot, int index) {
-        settle(snapshot.sectors[index], MemorySegment.ofArray(snapshot.content), (long) index * SECTOR);
+        int sector = snapshot.sectors[index];
+        reserveDurable(sector);
+        System.arraycopy(snapshot.content, index * SECTOR, durable, sector * SECTOR, SECTOR);
     }
 
-    private void settle(int sector, MemorySegment from, long at) {
+    private void settle(int sector) {
+        reserveDurable(sector);
+        MemorySegment.copy(cached, ValueLayout.JAVA_BYTE, (long) sector * SECTOR, durable, sector * SECTOR, SECTOR);
+    }
+
+    private void reserveDurable(int sector) {
         int end = (sector + 1) * SECTOR;
         if (durable.length < end) durable = Arrays.copyOf(durable, Math.max(end, Math.toIntExact(cached.byteSize())));
-        MemorySegment.copy(from, ValueLayout.JAVA_BYTE, at, durable, sector * SECTOR, SECTOR);
     }
 
     private void touch(long position, long size) {
         int from = sectorOf(position);
         int to = sectorOf(position + size + SECTOR - 1);
         dirty.set(from, to);
-        allocatedSectors += newSectors(position, size);
+        int added = newSectors(position, size);
+        if (added == 0) return;
+        allocatedSectors += added;
         allocated.set(from, to);
-        whenResized.run();
+        whenResized.accept(added);
     }
 
     private void reserve(long size) {

@@ -4,8 +4,10 @@ package io.trijet.world;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,9 +19,12 @@ final class NameTable {
     private final TreeMap<String, FileImage> seen = new TreeMap<>();
     private final TreeMap<String, FileImage> durable = new TreeMap<>();
     private final Deque<Change> unsynced = new ArrayDeque<>();
+    /// After a power cut, a file that was renamed may have more than one name.
+    private final Map<FileImage, Integer> nameCounts = new HashMap<>();
+
     private long settled;
 
-    /// Sum over the files that processes see, which every write asks for; -1 after a change.
+    /// Sum over the files that processes see, which every write asks for.
     private long allocatedSectors;
 
     private sealed interface Change {
@@ -39,14 +44,22 @@ final class NameTable {
     }
 
     long allocatedSectors() {
-        if (allocatedSectors >= 0) return allocatedSectors;
-        allocatedSectors = 0;
-        for (var file : seen.values()) allocatedSectors += file.allocatedSectors();
         return allocatedSectors;
     }
 
-    private void resized() {
-        allocatedSectors = -1;
+    private void show(String name, FileImage file) {
+        hide(name);
+        seen.put(name, file);
+        allocatedSectors += file.allocatedSectors();
+        nameCounts.merge(file, 1, Integer::sum);
+        file.whenResized(added -> allocatedSectors += (long) added * nameCounts.getOrDefault(file, 0));
+    }
+
+    private void hide(String name) {
+        var file = seen.remove(name);
+        if (file == null) return;
+        allocatedSectors -= file.allocatedSectors();
+        if (nameCounts.merge(file, -1, Integer::sum) == 0) nameCounts.remove(file);
     }
 
     /// All files that could exist after a power cut, each once.
@@ -68,23 +81,20 @@ final class NameTable {
     }
 
     void put(String name, FileImage file) {
-        seen.put(name, file);
-        file.whenResized(this::resized);
-        resized();
+        show(name, file);
         unsynced.add(new Change.Put(name, file));
     }
 
     void move(String from, String to) {
-        var file = seen.remove(from);
+        var file = seen.get(from);
         if (file == null) throw new IllegalArgumentException("no file " + from);
-        seen.put(to, file);
-        resized();
+        hide(from);
+        show(to, file);
         unsynced.add(new Change.Move(from, to, file));
     }
 
     void drop(String name) {
-        seen.remove(name);
-        resized();
+        hide(name);
         unsynced.add(new Change.Drop(name));
     }
 
@@ -107,9 +117,8 @@ final class NameTable {
         }
         settled = changes();
         unsynced.clear();
-        seen.clear();
-        seen.putAll(durable);
-        resized();
+        names().forEach(this::hide);
+        durable.forEach(this::show);
         return lost;
     }
 

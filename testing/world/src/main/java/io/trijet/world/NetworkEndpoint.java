@@ -8,6 +8,8 @@ import io.trijet.environment.NodeId;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +24,8 @@ final class NetworkEndpoint implements Network {
     private final Map<String, Channel> channels = new TreeMap<>();
     private final TreeSet<NodeId> connected = new TreeSet<>();
     private final List<Runnable> heldWhilePaused = new ArrayList<>();
+    // A cache of the network's sorted table, by the name of the peer.
+    private final Map<String, Link> links = new HashMap<>();
     private boolean isPaused;
     private long endedNanos = Long.MAX_VALUE;
 
@@ -50,7 +54,15 @@ final class NetworkEndpoint implements Network {
 
     @Override
     public long queuedBytes(NodeId to) {
-        return network.queuedBytes(self, to);
+        return linkTo(to).queuedBytes();
+    }
+
+    Link linkTo(NodeId to) {
+        var link = links.get(to.name());
+        if (link != null) return link;
+        link = network.link(self, to);
+        links.put(to.name(), link);
+        return link;
     }
 
     /// All machines of the world are already connected: those that did not know the member receive from it again.
@@ -90,7 +102,7 @@ final class NetworkEndpoint implements Network {
         target.lane.post(() -> {
             target.receiver.received(from, MemorySegment.ofArray(bytes).asReadOnly());
             // Overwritten, so that tests catch code that keeps the segment.
-            MemorySegment.ofArray(bytes).fill(POISON);
+            Arrays.fill(bytes, POISON);
         });
     }
 
@@ -130,7 +142,8 @@ final class NetworkEndpoint implements Network {
     static byte[] copy(MemorySegment head, MemorySegment body) {
         var bytes = new byte[Math.toIntExact(head.byteSize() + body.byteSize())];
         MemorySegment.copy(head, ValueLayout.JAVA_BYTE, 0, bytes, 0, (int) head.byteSize());
-        MemorySegment.copy(body, ValueLayout.JAVA_BYTE, 0, bytes, (int) head.byteSize(), (int) body.byteSize());
+        if (body.byteSize() > 0)
+            MemorySegment.copy(body, ValueLayout.JAVA_BYTE, 0, bytes, (int) head.byteSize(), (int) body.byteSize());
         return bytes;
     }
 }

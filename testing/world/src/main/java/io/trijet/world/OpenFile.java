@@ -8,6 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 
 /// A simulated file, opened by one process.
 final class OpenFile implements DiskFile {
@@ -46,7 +47,7 @@ final class OpenFile implements DiskFile {
         }
         if (!file.canWrite(position, bytes.byteSize())) throw new IOException(path + ": Input/output error");
         medium.reserve(file, position, bytes.byteSize(), path);
-        medium.world().trace(bytes);
+        medium.world().trace(bytes.toArray(ValueLayout.JAVA_BYTE));
         long target = position + faults.misdirection();
         file.write(target, bytes);
         if (faults.losesWrite(path)) {
@@ -126,7 +127,8 @@ final class OpenFile implements DiskFile {
 
     @Override
     public void close() {
-        if (!isClosed && process == medium.process()) medium.openPaths().remove(path);
+        if (!isClosed && process == medium.process())
+            medium.openPaths().remove(medium.openPaths().lastIndexOf(path));
         isClosed = true;
     }
 

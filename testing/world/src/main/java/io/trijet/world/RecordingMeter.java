@@ -3,25 +3,32 @@ package io.trijet.world;
 
 import io.trijet.environment.Meter;
 import io.trijet.environment.Metric;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
-/// A `Meter` that keeps every value, so that a test can assert that a fault was counted.
+/// A `Meter` that keeps counters and gauges, so that a test can assert that a fault was counted.
 public final class RecordingMeter implements Meter {
-    private static final int OBSERVATIONS_KEPT = 10_000;
+    private final Map<Metric, Counter> counters = new HashMap<>();
+    private final Map<Metric, Long> gauges = new HashMap<>();
 
-    private final Map<Metric, Long> counts = new LinkedHashMap<>();
-    private final Map<Metric, Long> gauges = new LinkedHashMap<>();
-    private final Map<Metric, List<Long>> observations = new LinkedHashMap<>();
+    private static final class Counter {
+        private long sum;
+        private boolean isTouched;
+    }
 
     @Override
     public void add(Metric metric, long amount) {
-        counts.merge(metric, amount, Long::sum);
+        var counter = counter(metric);
+        counter.sum += amount;
+        counter.isTouched = true;
+    }
+
+    private Counter counter(Metric metric) {
+        return counters.computeIfAbsent(metric, _ -> new Counter());
     }
 
     @Override
@@ -32,13 +39,17 @@ public final class RecordingMeter implements Meter {
     @Override
     public void observe(Metric metric, long value) {
         add(metric, 1);
-        var values = observations.computeIfAbsent(metric, _ -> new ArrayList<>());
-        if (values.size() < OBSERVATIONS_KEPT) values.add(value);
     }
 
     /// The counter's sum, 0 if never touched. For a histogram the number of observations.
     public long count(Metric metric) {
-        return counts.getOrDefault(metric, 0L);
+        return counter(metric).sum;
+    }
+
+    /// Returns `count` without a look-up, for callers that ask after every event.
+    public LongSupplier reader(Metric metric) {
+        var counter = counter(metric);
+        return () -> counter.sum;
     }
 
     /// The gauge's last value, 0 if never set.
@@ -49,7 +60,9 @@ public final class RecordingMeter implements Meter {
     /// Every counter that was ever touched, by name.
     public SortedMap<String, Long> counts() {
         var byName = new TreeMap<String, Long>(Comparator.naturalOrder());
-        counts.forEach((metric, count) -> byName.merge(metric.name(), count, Long::sum));
+        counters.forEach((metric, counter) -> {
+            if (counter.isTouched) byName.merge(metric.name(), counter.sum, Long::sum);
+        });
         return byName;
     }
 }

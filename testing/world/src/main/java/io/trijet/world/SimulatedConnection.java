@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// A client's connection to a node: two ordered byte streams over simulated links, split into chunks at random.
@@ -151,7 +152,7 @@ public final class SimulatedConnection implements Connection {
         serverLane.post(() -> {
             if (!isClosedAtServer)
                 server.received(this, MemorySegment.ofArray(piece).asReadOnly());
-            MemorySegment.ofArray(piece).fill((byte) 0xDB);
+            Arrays.fill(piece, (byte) 0xDB);
         });
     }
 

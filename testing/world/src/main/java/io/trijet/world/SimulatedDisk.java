@@ -6,6 +6,7 @@ import io.trijet.environment.Lane;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class SimulatedDisk implements Disk {
         file.endFsync(file.beginFsync());
         table.put(name, file);
         table.fsync(table.changes());
-        medium.world().trace(content);
+        medium.world().trace(content.toArray(ValueLayout.JAVA_BYTE));
         if (dies) throw medium.die("replace " + path + name);
     }
 

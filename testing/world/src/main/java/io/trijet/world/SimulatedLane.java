@@ -3,6 +3,7 @@ package io.trijet.world;
 
 import io.trijet.environment.Lane;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// A lane in virtual time, on the event loop of its process.
 ///
@@ -92,6 +93,23 @@ public final class SimulatedLane implements Lane {
     public void run(Runnable task) {
         if (isEnded) throw new IllegalStateException("the lane has ended");
         loop.runNow(this, task);
+    }
+
+    /// Reads what this lane owns, between its tasks. `reader` must change nothing.
+    public <T> T read(Supplier<T> reader) {
+        var outer = world.current();
+        world.current(this);
+        try {
+            return reader.get();
+        } finally {
+            world.current(outer);
+        }
+    }
+
+    /// The time by which everything that `read` shows has happened. It lies ahead while the lane's last pass, which is
+    /// executed at once, still takes virtual time.
+    public long settledNanos() {
+        return Math.max(world.nanos(), loop.busyUntilNanos());
     }
 
     /// Runs `task` as a part of the loop's pass.

@@ -48,6 +48,10 @@ final class SimulatedLoop {
         schedule();
     }
 
+    long busyUntilNanos() {
+        return busyUntilNanos;
+    }
+
     void pause() {
         isPaused = true;
     }
@@ -114,6 +118,7 @@ final class SimulatedLoop {
     }
 
     private void run(Task task) {
+        world.countTask(task.work);
         var outer = world.current();
         world.current(task.lane);
         try {

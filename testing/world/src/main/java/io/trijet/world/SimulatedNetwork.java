@@ -143,13 +143,9 @@ public final class SimulatedNetwork {
         return links.computeIfAbsent(new Direction(from, to), _ -> new Link(world, from, to, quality));
     }
 
-    long queuedBytes(NodeId from, NodeId to) {
-        return link(from, to).queuedBytes();
-    }
-
     void send(NetworkEndpoint sender, NodeId to, String channel, MemorySegment head, MemorySegment body) {
         if (!sender.isConnected(to)) return;
-        var link = link(sender.self(), to);
+        var link = sender.linkTo(to);
         boolean isLost = link.loses();
         int copies = link.repeats() ? 2 : 1;
         long sentNanos = world.nanos();
@@ -169,7 +165,7 @@ public final class SimulatedNetwork {
     }
 
     private void arrive(Link link, NodeId from, NetworkEndpoint receiver, String channel, byte[] bytes) {
-        world.trace(MemorySegment.ofArray(bytes));
+        world.trace(bytes);
         boolean isHeld = receiver.isPaused();
         if (isHeld) link.queued(bytes.length);
         receiver.arrive(() -> {

@@ -187,6 +187,8 @@ public final class SimulatedNode {
     /// The running process's lane of this name.
     public SimulatedLane lane(String name) {
         if (!isUp()) throw new IllegalStateException(id + " is down");
+        var known = lanes.get(name);
+        if (known != null) return known;
         var loop = loops.get(lanes.size() % loops.size());
         return lanes.computeIfAbsent(name, _ -> new SimulatedLane(loop, clock, laneCapacity, this::failed));
     }

@@ -2,14 +2,13 @@
 package io.trijet.world;
 
 import io.trijet.environment.Lane;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /// Discrete-event simulator: one queue of events, ordered by virtual time, then by the order in which they
@@ -19,10 +18,17 @@ import org.jspecify.annotations.Nullable;
 /// `traceHash` shows whether two runs were identical.
 public final class World {
     private static final long FNV_PRIME = 0x100000001b3L;
+    private static final long SECOND = 1_000_000_000;
 
     private final long seed;
     private final PriorityQueue<ScheduledEvent> future = new PriorityQueue<>();
     private final List<Runnable> invariants = new ArrayList<>();
+    private final List<Observer> observers = new ArrayList<>();
+    private final CRC32 checksum = new CRC32();
+    private long nextObservationNanos = Long.MAX_VALUE;
+    private long maxTasksPerSecond = Long.MAX_VALUE;
+    private long secondEndNanos;
+    private long tasksInSecond;
     private long nowNanos;
     private long spentNanos;
     private boolean isRunning;
@@ -69,6 +75,44 @@ public final class World {
         invariants.add(check);
     }
 
+    /// Runs `observer` between events, about every `intervalNanos`. It adds no event and must only read, so the run is
+    /// the same with and without it.
+    public void observe(long intervalNanos, Runnable observer) {
+        observers.add(new Observer(intervalNanos, observer));
+        nextObservationNanos = nowNanos;
+    }
+
+    private void runObservers() {
+        long scheduled = order;
+        long nanos = nowNanos;
+        nextObservationNanos = Long.MAX_VALUE;
+        for (var observer : observers) {
+            if (observer.dueNanos <= nanos) {
+                observer.dueNanos = nanos + observer.intervalNanos;
+                observer.task.run();
+            }
+            nextObservationNanos = Math.min(nextObservationNanos, observer.dueNanos);
+        }
+        assert order == scheduled && nowNanos == nanos : "an observer scheduled an event or spent time";
+    }
+
+    /// Makes `step` throw once more than `max` events and lane tasks have run within one virtual second, which ends a
+    /// run that would otherwise spin forever.
+    public void limitTasksPerSecond(long max) {
+        maxTasksPerSecond = max;
+    }
+
+    void countTask(Runnable task) {
+        if (nanos() >= secondEndNanos) {
+            secondEndNanos = nanos() + SECOND;
+            tasksInSecond = 0;
+        }
+        if (++tasksInSecond > maxTasksPerSecond)
+            throw new IllegalStateException(
+                    "livelock: more than " + maxTasksPerSecond + " tasks in one virtual second, the last from "
+                            + task.getClass().getNestHost().getSimpleName());
+    }
+
     /// Runs all events up to and including `endNanos`, then sets the time to it.
     public void runUntil(long endNanos) {
         var next = future.peek();
@@ -104,6 +148,7 @@ public final class World {
         if (next.isCancelled) return true;
         nowNanos = Math.max(nowNanos, next.atNanos);
         events++;
+        countTask(next.task);
         trace(next.atNanos);
         isRunning = true;
         try {
@@ -113,6 +158,7 @@ public final class World {
             spentNanos = 0;
         }
         for (int i = 0; i < invariants.size(); i++) invariants.get(i).run();
+        if (nowNanos >= nextObservationNanos) runObservers();
         return true;
     }
 
@@ -132,11 +178,12 @@ public final class World {
         traceHash ^= traceHash >>> 32;
     }
 
-    void trace(MemorySegment bytes) {
-        trace(bytes.byteSize());
-        long whole = bytes.byteSize() & ~7L;
-        for (long i = 0; i < whole; i += 8) trace(bytes.get(ValueLayout.JAVA_LONG_UNALIGNED, i));
-        for (long i = whole; i < bytes.byteSize(); i++) trace(bytes.get(ValueLayout.JAVA_BYTE, i));
+    /// Adds a checksum, which the processor computes much faster than a loop could mix the bytes. It is not CRC32C,
+    /// which is the same for all records that end with their own.
+    void trace(byte[] bytes) {
+        checksum.reset();
+        checksum.update(bytes);
+        trace((long) bytes.length << 32 | checksum.getValue());
     }
 
     /// The running task takes this long: everything that it does later happens later.
@@ -152,6 +199,17 @@ public final class World {
 
     void current(@Nullable SimulatedLane lane) {
         current = lane;
+    }
+
+    private static final class Observer {
+        private final long intervalNanos;
+        private final Runnable task;
+        private long dueNanos;
+
+        Observer(long intervalNanos, Runnable task) {
+            this.intervalNanos = intervalNanos;
+            this.task = task;
+        }
     }
 
     /// A scheduled event.

@@ -180,6 +180,11 @@ public final class ReplicaHandle implements ShardEndpoint {
         return replica.views().latest();
     }
 
+    /// Empty before the replica has started.
+    public Optional<ReplicaProbe> probe() {
+        return picture().map(_ -> replica.views().probe());
+    }
+
     /// A picture as of now was taken, on the shard's lane.
     public void look(Runnable whenTaken) {
         post(() -> {

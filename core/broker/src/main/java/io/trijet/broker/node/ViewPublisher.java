@@ -2,7 +2,6 @@
 package io.trijet.broker.node;
 
 import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.NodeView.ShardView;
 import io.trijet.broker.view.Rejection;
 import io.trijet.broker.view.ShardStatus;
 import io.trijet.shard.BrokerMetric;
@@ -21,12 +20,14 @@ final class ViewPublisher {
 
     private final ShardParts parts;
     private final ShardServices services;
+    private final ReplicaProbe probe;
     private final BooleanSupplier serving;
     private volatile @Nullable ShardStatus latest;
 
     ViewPublisher(ShardParts parts, BooleanSupplier serving) {
         this.parts = parts;
         services = parts.services();
+        probe = new ReplicaProbe(parts);
         this.serving = serving;
     }
 
@@ -46,7 +47,7 @@ final class ViewPublisher {
         builder.counter("messagesIn", services.traffic().in().total());
         builder.counter("messagesOut", services.traffic().out().total());
         var picture = new ShardStatus(
-                shard(),
+                probe.view(),
                 serving.getAsBoolean(),
                 services.storage().housekeeping().diskUsed(),
                 builder.clients(),
@@ -63,17 +64,8 @@ final class ViewPublisher {
         return picture;
     }
 
-    private ShardView shard() {
-        return new ShardView(
-                services.context().name(),
-                services.replication().view(),
-                parts.indexer().position(),
-                services.state().machine().state(),
-                services.storage().queues().ranges(),
-                services.storage().log().damagedRanges(),
-                services.storage().log().scrubPasses(),
-                rejections(services),
-                services.storage().sizes()::averages);
+    ReplicaProbe probe() {
+        return probe;
     }
 
     /// What the shard currently rejects.

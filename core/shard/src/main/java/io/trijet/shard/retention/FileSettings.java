@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /// The compared settings that one node was started with, before any change in the cluster's log is applied.
 /// `archive` is the location of its archive, empty if it has none.
@@ -15,6 +16,8 @@ import java.util.StringJoiner;
 /// spaces. Keys of a later version are ignored, and a key that is missing is unknown.
 public record FileSettings(Map<ComparedSetting, Long> values, String archive) {
     public static final String ARCHIVE = "archive";
+
+    private static final Pattern BEFORE_ARCHIVE = Pattern.compile("(^| )" + ARCHIVE + "=");
 
     public FileSettings {
         var sorted = new EnumMap<ComparedSetting, Long>(ComparedSetting.class);
@@ -44,7 +47,7 @@ public record FileSettings(Map<ComparedSetting, Long> values, String archive) {
 
     /// Empty if the text is malformed.
     static Optional<FileSettings> decode(String text) {
-        var parts = text.split("(^| )" + ARCHIVE + "=", 2);
+        var parts = BEFORE_ARCHIVE.split(text, 2);
         if (parts.length < 2) return Optional.empty();
         var values = new EnumMap<ComparedSetting, Long>(ComparedSetting.class);
         for (var pair : parts[0].split(" ", -1))

@@ -188,7 +188,8 @@ final class RunFile {
     }
 
     static String name(long sequence) {
-        return String.format("%020d", sequence);
+        var digits = Long.toString(sequence);
+        return "0".repeat(20 - digits.length()) + digits;
     }
 
     static int checksum(MemorySegment bytes) {

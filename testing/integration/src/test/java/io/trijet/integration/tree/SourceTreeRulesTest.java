@@ -102,6 +102,7 @@ final class SourceTreeRulesTest {
                 SourceTree.main(),
                 source -> !EDGE.contains(source.module())
                         && !source.path().toString().endsWith("simulation/Main.java")
+                        && !source.path().toString().endsWith("simulation/SeedRunner.java")
                         && WORLD.matcher(withoutComments(source.text())).find(),
                 "use a door of `environment` instead");
     }

@@ -29,7 +29,9 @@ public final class LogGrowth {
 
     /// The log of the leader of `term` ends at `end` now.
     public void sawLeader(String broker, long term, long end, long nanos) {
-        leaders.computeIfAbsent(broker, _ -> new ArrayList<>()).add(new Look(term, end, nanos));
+        var looks = leaders.computeIfAbsent(broker, _ -> new ArrayList<>());
+        if (looks.isEmpty() || looks.getLast().term != term || looks.getLast().end != end)
+            looks.add(new Look(term, end, nanos));
     }
 
     /// A leader's log begins at `start` now.

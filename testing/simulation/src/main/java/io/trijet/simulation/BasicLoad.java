@@ -4,27 +4,34 @@ package io.trijet.simulation;
 import java.util.random.RandomGenerator;
 /// The basic load of a run: plain producers and consumers on one topic. `pauseNanos` spaces a producer's sends.
 
-record LoadPlan(int queues, int producers, int consumers, int maxBodyBytes, long pauseNanos, boolean hasTransactions) {
+record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, long pauseNanos, boolean hasTransactions) {
     /// Few messages, but as large as in any run, so that retention still has something to delete.
-    static final LoadPlan LIGHT = new LoadPlan(1, 1, 1, 2048, 30 * RunPlan.MILLI, false);
+    static final BasicLoad LIGHT = new BasicLoad(1, 1, 1, 2048, 30 * RunPlan.MILLI, false);
 
     /// With short retention there is enough load to delete what an absent member needs.
     private static final long MAX_SHORT_PAUSE_NANOS = 8 * RunPlan.MILLI;
 
     private static final int MIN_SHORT_BODY_BYTES = 512;
 
-    static LoadPlan draw(RandomGenerator chance, boolean isRetentionShort, RunOptions options) {
+    static BasicLoad draw(RandomGenerator chance, boolean isRetentionShort, RunOptions options) {
         int queues = 1 + chance.nextInt(4);
         int producers = Math.min(1 + chance.nextInt(4), options.producers().orElse(Integer.MAX_VALUE));
         int consumers = Math.min(1 + chance.nextInt(2), options.consumers().orElse(Integer.MAX_VALUE));
         int maxBodyBytes = Math.max(16 << chance.nextInt(8), isRetentionShort ? MIN_SHORT_BODY_BYTES : 0);
         long pauseNanos =
                 Math.min(RunPlan.MILLI << chance.nextInt(7), isRetentionShort ? MAX_SHORT_PAUSE_NANOS : Long.MAX_VALUE);
-        return new LoadPlan(queues, producers, consumers, maxBodyBytes, pauseNanos, chance.nextBoolean());
+        return new BasicLoad(queues, producers, consumers, maxBodyBytes, pauseNanos, chance.nextBoolean());
+    }
+
+    /// The load for a cluster without faults, on whose perfect links full speed would take most of a run's CPU time. It
+    /// is still enough for retention to delete.
+    BasicLoad eased() {
+        long longer = Math.max(pauseNanos, producers * MAX_SHORT_PAUSE_NANOS);
+        return new BasicLoad(queues, producers, consumers, maxBodyBytes, longer, hasTransactions);
     }
 
     /// The same messages from one producer, without transactions.
-    LoadPlan reduced(int maxQueues, int itsConsumers) {
-        return new LoadPlan(Math.min(queues, maxQueues), 1, itsConsumers, maxBodyBytes, pauseNanos, false);
+    BasicLoad reduced(int maxQueues, int itsConsumers) {
+        return new BasicLoad(Math.min(queues, maxQueues), 1, itsConsumers, maxBodyBytes, pauseNanos, false);
     }
 }

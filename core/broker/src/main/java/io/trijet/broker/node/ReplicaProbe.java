@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.node;
+
+/// Reads the current state of one replica, on its lane. Unlike `ViewPublisher` it publishes nothing, so no decision of
+/// the node depends on when or how often it is used.
+import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.replication.Leadership;
+
+public final class ReplicaProbe {
+    private final ShardParts parts;
+    private final ShardServices services;
+
+    /// The replica's role and the positions in its log: the part of its view that is cheap to read.
+    public record Positions(
+            Leadership leadership, long start, long end, long persistedEnd, long safeEnd, long indexedEnd) {}
+
+    ReplicaProbe(ShardParts parts) {
+        this.parts = parts;
+        services = parts.services();
+    }
+
+    public Positions positions() {
+        var log = services.storage().log();
+        var replication = services.replication();
+        return new Positions(
+                replication.leadership(),
+                log.startPosition(),
+                log.end(),
+                log.persistedEnd(),
+                replication.safeEnd(),
+                parts.indexer().position());
+    }
+
+    public ShardView view() {
+        return new ShardView(
+                services.context().name(),
+                services.replication().view(),
+                parts.indexer().position(),
+                services.state().machine().state(),
+                services.storage().queues().ranges(),
+                services.storage().log().damagedRanges(),
+                services.storage().log().scrubPasses(),
+                ViewPublisher.rejections(services),
+                services.storage().sizes()::averages);
+    }
+}
