@@ -29,7 +29,7 @@ final class Convergence {
     boolean nothingIsPending() {
         return cluster.shards().stream()
                         .allMatch(name -> cluster.leader(name)
-                                .flatMap(leader -> SimulatedCluster.positions(leader, name))
+                                .flatMap(leader -> leader.replicas().positions(name))
                                 .filter(shard -> shard.indexedEnd() >= shard.end())
                                 .isPresent())
                 && cluster.members().stream()
@@ -44,7 +44,7 @@ final class Convergence {
         long end = -1;
         if (cluster.leader(name).isEmpty()) return false;
         for (var member : cluster.members()) {
-            var shard = SimulatedCluster.positions(member, name);
+            var shard = member.replicas().positions(name);
             if (shard.isEmpty()) return false;
             var view = shard.get();
             if (end >= 0 && view.end() != end) return false;

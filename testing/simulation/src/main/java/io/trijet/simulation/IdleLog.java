@@ -54,7 +54,7 @@ final class IdleLog {
 
     private long leaderEnd() {
         return cluster.leader()
-                .flatMap(leader -> SimulatedCluster.positions(leader, SimulatedCluster.SHARD))
+                .flatMap(leader -> leader.replicas().positions(SimulatedCluster.SHARD))
                 .map(ReplicaProbe.Positions::end)
                 .orElse(0L);
     }
@@ -78,7 +78,8 @@ final class IdleLog {
         var found = new ArrayList<String>();
         for (var member : cluster.members())
             for (var shard : cluster.shards())
-                SimulatedCluster.positions(member, shard)
+                member.replicas()
+                        .positions(shard)
                         .filter(log -> log.end() - log.start() > maxBytes)
                         .ifPresent(log ->
                                 found.add(member.id() + " has " + shard + " from " + log.start() + " to " + log.end()));

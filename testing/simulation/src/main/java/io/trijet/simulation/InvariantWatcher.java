@@ -74,7 +74,7 @@ final class InvariantWatcher {
     private void look(SimulatedMember member) {
         forgetGivenUp(member);
         for (var shard : cluster.shards())
-            SimulatedCluster.positions(member, shard).ifPresent(positions -> seen(member, shard, positions));
+            member.replicas().positions(shard).ifPresent(positions -> seen(member, shard, positions));
     }
 
     /// Resets the state of replicas that the member deleted because they moved to other nodes.

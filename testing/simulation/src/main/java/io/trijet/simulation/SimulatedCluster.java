@@ -4,7 +4,6 @@ package io.trijet.simulation;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.member.JoinRequests;
-import io.trijet.broker.node.ReplicaProbe;
 import io.trijet.broker.view.NodeView;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -286,23 +284,12 @@ final class SimulatedCluster {
     }
 
     static Optional<Leadership> leadership(SimulatedMember member, String name) {
-        return positions(member, name).map(ReplicaProbe.Positions::leadership);
+        return member.replicas().leadership(name);
     }
 
-    /// The current state of the member's replica. Reading it does not refresh the view on which the node acts.
+    /// The state of the member's replica: see `ReplicaReader`.
     static Optional<NodeView.ShardView> shard(SimulatedMember member, String name) {
-        return probe(member, name, ReplicaProbe::view);
-    }
-
-    /// The part of `shard` that is cheap to read.
-    static Optional<ReplicaProbe.Positions> positions(SimulatedMember member, String name) {
-        return probe(member, name, ReplicaProbe::positions);
-    }
-
-    private static <T> Optional<T> probe(SimulatedMember member, String name, Function<ReplicaProbe, T> reader) {
-        return member.broker()
-                .flatMap(broker -> broker.probe(name))
-                .map(probe -> member.machine().lane(name).read(() -> reader.apply(probe)));
+        return member.replicas().view(name);
     }
 
     static Optional<NodeView.ShardView> shard(NodeView view, String name) {

@@ -45,6 +45,7 @@ final class SimulatedMember {
     private final BiConsumer<SimulatedMember, Throwable> whenEnded;
     private final Function<BrokerNode, JoinRequests.Cluster> cluster;
     private final List<SimulatedConnection> connections = new ArrayList<>();
+    private final ReplicaReader replicas = new ReplicaReader(this);
     private Optional<BrokerNode> broker = Optional.empty();
     private Optional<MessagingService> sessions = Optional.empty();
     private Optional<GracefulStop> leaving = Optional.empty();
@@ -85,6 +86,10 @@ final class SimulatedMember {
 
     SimulatedNode machine() {
         return machine;
+    }
+
+    ReplicaReader replicas() {
+        return replicas;
     }
 
     NodeConfig config() {

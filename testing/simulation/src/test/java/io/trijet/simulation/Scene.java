@@ -107,6 +107,7 @@ final class Scene {
         } catch (IOException e) {
             throw new AssertionError(e);
         }
+        for (var member : cluster.members()) member.replicas().readsPublished(true);
         cluster.start();
         until("the cluster forms", () -> cluster.leader().isPresent());
         var setup = new TopicSetup(client, TOPIC, 1, List.of("group", "readers"));
