@@ -33,6 +33,7 @@ final class AbsentGroup {
         this.history = history;
         cluster = caller.cluster();
         producer = new SimulatedProducer(caller, TOPIC, new ClientHistory());
+        producer.ease();
         consumer = new PoppingConsumer(caller, PopGroup.RETURNING, history);
     }
 

@@ -73,14 +73,18 @@ final class GrpcDrill {
         world = cluster.world();
     }
 
-    /// Idle time costs as much as any other, so only a quarter of the drills wait for a frozen consumer.
+    /// Waiting for the redeliveries costs several times as much as the rest of a run, so only a quarter of the drills
+    /// do.
     void run() {
-        var fates = world.random("drill").nextInt(4) == 0
-                ? EnumSet.allOf(Fate.class)
-                : EnumSet.range(Fate.SLOW, Fate.KILLED);
         create();
         var producer = new GrpcProducer(client("producer"));
         checkPriorities(producer);
+        if (world.random("drill").nextInt(4) == 0) checkRedeliveries(producer);
+        clients.forEach(GrpcClient::kill);
+    }
+
+    private void checkRedeliveries(GrpcProducer producer) {
+        var fates = EnumSet.allOf(Fate.class);
         var consumers = new EnumMap<Fate, GrpcConsumer>(Fate.class);
         for (var fate : fates)
             consumers.put(
@@ -101,9 +105,8 @@ final class GrpcDrill {
         world.runFor(RunPlan.SECOND);
         consumers.forEach(this::befall);
         long began = world.nanos();
-        world.runFor((fates.contains(Fate.FROZEN) ? Fate.FROZEN.toSeconds + 5 : 45) * RunPlan.SECOND);
+        world.runFor((Fate.FROZEN.toSeconds + 5) * RunPlan.SECOND);
         consumers.forEach((fate, consumer) -> judge(fate, consumer, began));
-        clients.forEach(GrpcClient::kill);
     }
 
     private void create() {

@@ -16,7 +16,6 @@ import io.trijet.simulation.checker.GroupLedger.Delivery;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.ReplicaContents;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.world.SimulatedArchive;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +38,7 @@ final class SimulatedGrpcLoad {
     private static final String ORDERED_TOPIC = "v5-ledger";
     private static final List<NodeId> MACHINES = List.of(new NodeId("g0"), new NodeId("g1"));
     private static final long WITHIN_NANOS = 120 * RunPlan.SECOND;
+    private static final long CONSUMED_NANOS = 165 * RunPlan.SECOND;
 
     private static final List<GrpcConsumer.Source> SOURCES = List.of(
             new GrpcConsumer.Source("v5-push", TOPIC, true),
@@ -223,15 +223,24 @@ final class SimulatedGrpcLoad {
         if (!isPlanned) return;
         isFinishing = true;
         workers.forEach(GrpcWorker::finish);
-        cluster.theArchive().ifPresent(SimulatedArchive::heal);
+
         demands.demand("the version 5 producer finishes", WITHIN_NANOS, () -> !isSending);
         if (!hasWrongClocks()) {
             new GrpcDrill(cluster, demands, violated).run();
-            ledgers.forEach(this::readDeadLetters);
-            cluster.world().runUntil(() -> ledgers.values().stream().allMatch(GroupLedger::isDone), WITHIN_NANOS);
+            awaitLedgers();
             ledgers.values().forEach(GroupLedger::checkDone);
         }
         clients.forEach(GrpcClient::kill);
+    }
+
+    /// A message that a consumer gave up on is done only once it is found among the dead letters.
+    private void awaitLedgers() {
+        var world = cluster.world();
+        long endNanos = world.nanos() + CONSUMED_NANOS;
+        do {
+            world.runFor(3 * RunPlan.SECOND);
+            ledgers.forEach(this::readDeadLetters);
+        } while (!ledgers.values().stream().allMatch(GroupLedger::isDone) && world.nanos() < endNanos);
     }
 
     private void readDeadLetters(GrpcConsumer.Source source, GroupLedger ledger) {

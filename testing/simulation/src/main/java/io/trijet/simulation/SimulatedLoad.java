@@ -109,14 +109,16 @@ final class SimulatedLoad {
         producers.forEach(SimulatedProducer::stop);
         delayed.forEach(DelayedProducer::stop);
         demandEnd("producers finish", producers);
+        demandEnd("delayed sends finish", delayed);
+        long deliveredNanos = world.nanos() + DelayedProducer.LONGEST_NANOS + 2 * RunPlan.SECOND;
         transactions.forEach(SimulatedTransactions::stop);
         demandEnd("transactions finish", transactions);
         // Leaders look once a second.
         if (!transactions.isEmpty()) world.runFor(2 * RunPlan.SECOND);
         demands.demand("every transaction is decided", FINISH_NANOS, isNothingPending);
-        demandEnd("delayed sends finish", delayed);
+
         pops.finish();
-        if (!delayed.isEmpty()) world.runFor(DelayedProducer.LONGEST_NANOS + 2 * RunPlan.SECOND);
+        if (!delayed.isEmpty()) world.runUntil(deliveredNanos);
         demands.demand("every popped message is done", FINISH_NANOS, pops::areDone);
         long now = world.nanos();
         // Their offsets may count messages that were lost.

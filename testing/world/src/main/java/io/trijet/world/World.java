@@ -2,9 +2,11 @@
 package io.trijet.world;
 
 import io.trijet.environment.Lane;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -22,6 +24,8 @@ public final class World {
 
     private final long seed;
     private final PriorityQueue<ScheduledEvent> future = new PriorityQueue<>();
+    // Many events are due at once. They arrive in order, so they need no sorting.
+    private final ArrayDeque<ScheduledEvent> immediate = new ArrayDeque<>();
     private final List<Runnable> invariants = new ArrayList<>();
     private final List<Observer> observers = new ArrayList<>();
     private final CRC32 checksum = new CRC32();
@@ -62,7 +66,8 @@ public final class World {
     /// instant.
     public Lane.Timer at(long atNanos, Runnable task) {
         var event = new ScheduledEvent(Math.max(atNanos, nanos()), order++, task);
-        future.add(event);
+        if (event.atNanos == nowNanos) immediate.add(event);
+        else future.add(event);
         return event;
     }
 
@@ -115,10 +120,10 @@ public final class World {
 
     /// Runs all events up to and including `endNanos`, then sets the time to it.
     public void runUntil(long endNanos) {
-        var next = future.peek();
+        var next = earliest().peek();
         while (next != null && next.atNanos <= endNanos) {
             step();
-            next = future.peek();
+            next = earliest().peek();
         }
         nowNanos = Math.max(nowNanos, endNanos);
     }
@@ -131,7 +136,7 @@ public final class World {
     public boolean runUntil(BooleanSupplier condition, long limitNanos) {
         long endNanos = nowNanos + limitNanos;
         while (!condition.getAsBoolean()) {
-            var next = future.peek();
+            var next = earliest().peek();
             if (next == null || next.atNanos > endNanos) {
                 nowNanos = Math.max(nowNanos, endNanos);
                 return condition.getAsBoolean();
@@ -143,7 +148,7 @@ public final class World {
 
     /// Lets the next thing happen. False if nothing will ever happen any more.
     public boolean step() {
-        var next = future.poll();
+        var next = earliest().poll();
         if (next == null) return false;
         if (next.isCancelled) return true;
         nowNanos = Math.max(nowNanos, next.atNanos);
@@ -160,6 +165,13 @@ public final class World {
         for (int i = 0; i < invariants.size(); i++) invariants.get(i).run();
         if (nowNanos >= nextObservationNanos) runObservers();
         return true;
+    }
+
+    /// The queue that has the next event.
+    private Queue<ScheduledEvent> earliest() {
+        var first = immediate.peek();
+        var other = future.peek();
+        return first == null || (other != null && other.compareTo(first) < 0) ? future : immediate;
     }
 
     /// Number of events so far.

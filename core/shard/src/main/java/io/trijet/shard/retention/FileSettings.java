@@ -52,7 +52,8 @@ public record FileSettings(Map<ComparedSetting, Long> values, String archive) {
         var values = new EnumMap<ComparedSetting, Long>(ComparedSetting.class);
         for (var pair : parts[0].split(" ", -1))
             for (var setting : ComparedSetting.values()) {
-                if (!pair.startsWith(setting.key() + "=")) continue;
+                if (!pair.startsWith(setting.key())
+                        || !pair.startsWith("=", setting.key().length())) continue;
                 try {
                     values.put(
                             setting, Long.parseLong(pair.substring(setting.key().length() + 1)));
