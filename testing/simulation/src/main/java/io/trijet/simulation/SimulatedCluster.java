@@ -4,11 +4,13 @@ package io.trijet.simulation;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.member.JoinRequests;
+import io.trijet.broker.node.NodesRenumberedException;
 import io.trijet.broker.view.NodeView;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
+import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationView;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
@@ -319,8 +321,14 @@ final class SimulatedCluster {
         return all;
     }
 
+    /// True once any node has performed a forced recovery.
+    boolean wasRecovered() {
+        return members.stream()
+                .anyMatch(member -> member.machine().meter().count(ReplicationMetric.FORCED_RECOVERIES) > 0);
+    }
+
     private void ended(SimulatedMember member, Throwable why) {
-        if (member.isExcused(why)) {
+        if (member.isExcused(why) || (why instanceof NodesRenumberedException && wasRecovered())) {
             situations.met(Situation.PROCESS_ENDED_BY_ITSELF);
         } else {
             violated.accept(new Violation("a process ended by itself", member.id() + ": " + ExceptionText.of(why)));

@@ -12,9 +12,9 @@ import io.trijet.shard.state.StateChange;
 /// Logs the node list again after a forced recovery of the first shard. Owned by that shard's lane; its leader decides.
 ///
 /// Nodes keep the highest-numbered list that they have received, even if the surviving log lacks it. Each generation
-/// therefore numbers its lists above any number that an earlier generation can have used.
+/// therefore numbers its lists above any number that an earlier generation can have used. A higher list from a rival
+/// generation is logged too, because the next change must follow the list that the nodes have.
 public final class RecoveredNodeList implements Feature {
-    private static final long LISTS_IN_A_GENERATION = 1_000_000;
 
     private final ShardContext context;
     private final ClusterLog log;
@@ -31,14 +31,15 @@ public final class RecoveredNodeList implements Feature {
 
     @Override
     public void everySecond() {
-        long first = log.replication().recovery().generation().number() * LISTS_IN_A_GENERATION;
+        long first = log.replication().recovery().generation().number() * NodeList.NUMBERS_PER_GENERATION;
         if (first == 0 || first > Integer.MAX_VALUE || !log.leadership().isHere()) return;
         var clusterId = context.config().clusterId();
         var logged = log.machine().state().nodes(clusterId);
         var heard = context.config().nodes().list();
         var newest = heard.number() > logged.number() ? heard : logged;
-        if (logged.number() >= first || newest.isAsFormed()) return;
-        var again = new NodeList((int) first, newest.nodes(), newest.added(), newest.placement());
+        int number = Math.max((int) first, newest.number());
+        if (logged.number() >= number || newest.isAsFormed()) return;
+        var again = new NodeList(number, newest.nodes(), newest.added(), newest.placement());
         log.machine().propose(new StateChange.NodesListed(clusterId, again), AppendListener.NOBODY);
     }
 }

@@ -11,6 +11,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.config.NodeList.Role;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /// Readable from any thread; updated on the first shard's lane.
 public final class KnownNodes {
     private static final Logger LOG = LoggerFactory.getLogger(KnownNodes.class);
+
+    /// Time for the last messages to leave before the process ends.
+    private static final long RESTART_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
     private final NodeConfig config;
     private final Environment environment;
@@ -134,6 +138,10 @@ public final class KnownNodes {
             return;
         }
         remember(list);
+        if (!list.continues(before)) {
+            restartWith(list);
+            return;
+        }
         if (!goesOnFrom(list)) {
             reject("this node started with members that differ from the cluster's,"
                     + " and has now learned the correct ones: restart it");
@@ -146,13 +154,26 @@ public final class KnownNodes {
         connect(before, list);
     }
 
+    /// Passes the list on first: the next process will not know the nodes that only the abandoned list has.
+    private void restartWith(NodeList list) {
+        reject("a forced recovery has replaced this node's list of nodes: restarting");
+        for (var member : config.memberIds())
+            if (!member.equals(config.self())) NodeListExchange.send(environment.network(), member, list);
+        var lane = environment.lanes().apply(config.shards().getFirst());
+        lane.at(environment.clock().nanos() + RESTART_DELAY_NANOS, () -> {
+            throw new NodesRenumberedException();
+        });
+    }
+
     /// The next start is rejected too. This node must not contact any member of the cluster, nor a node that was
     /// removed with it and asks to rejoin.
     private void leave(NodeList list) {
         leftBy = Optional.of(list);
         remember(list);
-        for (var listed : list.nodes())
-            if (!listed.node().equals(config.self())) environment.network().dismiss(listed.node());
+        var others = new TreeSet<>(config.memberIds());
+        for (var listed : list.nodes()) others.add(listed.node());
+        others.remove(config.self());
+        others.forEach(environment.network()::dismiss);
     }
 
     private void reject(String why) {

@@ -48,12 +48,20 @@ final class NodeListExchange implements Feature {
         network.send(member, CHANNEL, HeapBytes.of(list.toString()), MemorySegment.NULL);
     }
 
+    /// True if the list contradicts this node's without being from a later generation. The numbers of two such lists
+    /// do not say which side the operator will keep.
+    private boolean isRival(NodeList list) {
+        var own = context.config().nodes().list();
+        return list.generation() == own.generation() && !list.continues(own);
+    }
+
     private final class Incoming implements Network.Receiver {
         @Override
         public void received(NodeId from, MemorySegment message) {
             try {
                 if (message.byteSize() > 2L * NodeList.MAX_CHARS) throw new IllegalArgumentException("too long");
-                nodes.report(NodeList.parse(HeapBytes.text(message)));
+                var list = NodeList.parse(HeapBytes.text(message));
+                if (!isRival(list)) nodes.report(list);
             } catch (IllegalArgumentException _) {
                 context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
             }

@@ -18,10 +18,12 @@ import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// The voting configurations in this member's log (`raft`).
@@ -31,6 +33,9 @@ import java.util.stream.Collectors;
 /// it: a leader appends another only after the previous one is safe. Both are on disk before the record is written to
 /// the log, so that startup never has to search the log for them.
 ///
+/// Both sides of a forced recovery can assign the same number to different nodes. A vote belongs to the node that the
+/// configuration names, so a *reassigned* number does not count until it has left the voters and joined them again.
+///
 /// ```
 ///  configuration file:  count 1, configurations …
 /// ```
@@ -38,12 +43,16 @@ public final class ConfigurationHistory {
     private static final String FILE = "configuration";
 
     private final Membership membership;
+    private final BooleanSupplier isListed;
     private final DuplicatedValue file;
     private LoggedConfiguration settled;
     private Optional<LoggedConfiguration> latest = Optional.empty();
 
     /// `logEnd`: what the log has not got, because the process ended before it was written, does not hold.
-    public ConfigurationHistory(Disk memory, Membership membership, long logEnd) throws IOException {
+    /// `isListed`: the members' numbers come from the cluster's node list, not from this node's configuration file.
+    public ConfigurationHistory(Disk memory, Membership membership, long logEnd, BooleanSupplier isListed)
+            throws IOException {
+        this.isListed = isListed;
         this.membership = membership;
         file = DuplicatedValue.open(memory, FILE);
         settled = formedWith(membership);
@@ -109,6 +118,30 @@ public final class ConfigurationHistory {
         return voting().contains(membership.numberOf(member));
     }
 
+    /// True if the number votes, but under the name of another node than the member that has it now.
+    boolean isReassigned(int number) {
+        var voter = voterName(number);
+        if (voter.isEmpty()) return false;
+        var member = membership.member(number);
+        return member.isPresent() && !member.get().name().equals(voter);
+    }
+
+    /// The next voters on the way to a configuration without reassigned numbers; empty if no voter is reassigned.
+    public Optional<MemberSet> withoutReassigned() {
+        var now = voting();
+        var remaining = now.voters().only(number -> !isReassigned(number));
+        if (remaining.isEmpty() || remaining.equals(now.voters())) return Optional.empty();
+        return Optional.of(now.isJoint() ? now.next() : remaining);
+    }
+
+    /// Empty if the number does not vote, or its name is not known.
+    private String voterName(int number) {
+        var now = latest.orElse(settled);
+        return now.voting().contains(number) && number < now.names().size()
+                ? now.names().get(number)
+                : "";
+    }
+
     /// The newest configuration known to be committed, which may be sent to other members.
     public LoggedConfiguration committed(long safeEnd) {
         return latest.filter(newer -> newer.voting().end() <= safeEnd).orElse(settled);
@@ -126,9 +159,15 @@ public final class ConfigurationHistory {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// What a leader of `term` appends.
+    /// The record that a leader of `term` appends. Voters that remain keep their names.
     public LoggedConfiguration proposal(long term, VotingConfiguration voting) {
-        return new LoggedConfiguration(term, voting, membership.names());
+        var names = new ArrayList<>(membership.names());
+        for (int number = 0; number < VotingConfiguration.MAX_NUMBERS; number++) {
+            if (!voting.contains(number) || voterName(number).isEmpty()) continue;
+            while (names.size() <= number) names.add("");
+            names.set(number, voterName(number));
+        }
+        return new LoggedConfiguration(term, voting, names);
     }
 
     /// Its record was appended, and ends at `end`. Durable on return.
@@ -173,6 +212,7 @@ public final class ConfigurationHistory {
     }
 
     private LoggedConfiguration checked(LoggedConfiguration found) throws IOException {
+        if (isListed.getAsBoolean()) return found;
         var own = membership.names();
         for (int number = 0; number < Math.min(own.size(), found.names().size()); number++) {
             var name = own.get(number);
@@ -181,8 +221,7 @@ public final class ConfigurationHistory {
             if (!name.isEmpty() && !reported.isEmpty() && !name.equals(reported))
                 throw new IOException(
                         "the cluster numbers its members " + found.names() + ", but this node numbers them " + own
-                                + ": list 'members' in the same order as on the other nodes. If nodes were"
-                                + " added on both sides of a forced recovery, give this node a new data directory");
+                                + ": list 'members' in the same order as on the other nodes");
         }
         return found;
     }

@@ -48,7 +48,7 @@ public final class VoterAdmission {
 
     /// Nothing that this directory may have promised is forgotten.
     public boolean isSelfTrusted() {
-        return voters.counts(
+        return counts(
                 membership.numberOf(membership.self()),
                 parts.channel().identity().directoryId());
     }
@@ -61,7 +61,11 @@ public final class VoterAdmission {
     /// Nothing that the directory on which the member now runs may have promised is forgotten.
     public boolean isTrusted(NodeId member) {
         var directoryId = parts.channel().directoryIdOf(member);
-        return directoryId.isPresent() && voters.counts(membership.numberOf(member), directoryId.get());
+        return directoryId.isPresent() && counts(membership.numberOf(member), directoryId.get());
+    }
+
+    private boolean counts(int number, String directoryId) {
+        return voters.counts(number, directoryId) && !configurations.isReassigned(number);
     }
 
     /// Another member knows this to be committed.
@@ -93,6 +97,7 @@ public final class VoterAdmission {
             if (isTrusted(member) || !leading.replicator(member).hasAllOwed()) continue;
             var directoryId = parts.channel().directoryIdOf(member).orElseThrow();
             int number = membership.numberOf(member);
+            if (configurations.isReassigned(number)) continue;
             var payload = voters.with(number, directoryId, 0).encoded();
             long end = parts.local()
                     .log()

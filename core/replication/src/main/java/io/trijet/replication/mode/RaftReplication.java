@@ -84,7 +84,11 @@ final class RaftReplication extends ReplicatedMember {
         level = given.level();
         checkTerm(log.lastPoint().term(), store.remembered().term());
         var limits = given.config().elections();
-        configurations = new ConfigurationHistory(given.memory(), membership, log.end());
+        configurations = new ConfigurationHistory(
+                given.memory(),
+                membership,
+                log.end(),
+                () -> !given.voters().wanted().isEmpty());
         admission = new VoterAdmission(membership, parts, configurations);
         wanted = given.voters();
         sites = given.sites();
@@ -159,8 +163,8 @@ final class RaftReplication extends ReplicatedMember {
     private boolean changeVoters(LeaderRole leading) throws IOException {
         if (level.current() < FeatureLevel.VOTERS) return false;
         var now = configurations.voting();
-        boolean isChanged = raft.changeVoters(
-                recovery().isRestored() ? voterChange.target(leading, now) : voterChange.regrown(leading, now));
+        var target = recovery().isRestored() ? voterChange.target(leading, now) : voterChange.regrown(leading, now);
+        boolean isChanged = raft.changeVoters(configurations.withoutReassigned().orElse(target));
         if (isChanged) judgeEligibility();
         return isChanged;
     }

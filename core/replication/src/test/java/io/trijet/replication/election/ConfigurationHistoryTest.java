@@ -33,7 +33,7 @@ final class ConfigurationHistoryTest {
     }
 
     private ConfigurationHistory open(long logEnd) throws IOException {
-        return new ConfigurationHistory(disk, membership("n0", "n1", "n2", "n3"), logEnd);
+        return new ConfigurationHistory(disk, membership("n0", "n1", "n2", "n3"), logEnd, () -> false);
     }
 
     @Test
@@ -83,8 +83,9 @@ final class ConfigurationHistoryTest {
                         Optional.of(new NodeId("n2")),
                         Optional.of(new NodeId("n3"))),
                 membership("n0", "n1", "n2", "n3").initialMembers());
-        assertThat(new ConfigurationHistory(disk, left, 200).voting()).isEqualTo(others);
-        var fresh = new ConfigurationHistory(new SimulatedDisk(new World(1)), left, 0);
+        assertThat(new ConfigurationHistory(disk, left, 200, () -> true).voting())
+                .isEqualTo(others);
+        var fresh = new ConfigurationHistory(new SimulatedDisk(new World(1)), left, 0, () -> true);
         assertThat(fresh.isKnown()).as("whoever voted first is no majority now").isFalse();
     }
 
@@ -106,8 +107,35 @@ final class ConfigurationHistoryTest {
         var history = open(100);
         history.appended(history.proposal(2, BOTH), 200);
         var other = membership("n0", "n2", "n1", "n3");
-        assertThatThrownBy(() -> new ConfigurationHistory(disk, other, 200))
+        assertThatThrownBy(() -> new ConfigurationHistory(disk, other, 200, () -> false))
                 .hasMessageContaining("list 'members' in the same order as on the other nodes");
+    }
+
+    @Test
+    void a_reassigned_number_keeps_its_former_name_until_it_has_left_the_voters() throws IOException {
+        var four = VotingConfiguration.ofFirst(4);
+        var three = VotingConfiguration.ofFirst(3);
+        var abandoned = open(100);
+        abandoned.appended(abandoned.proposal(2, four), 200);
+
+        var history = new ConfigurationHistory(disk, membership("n0", "n1", "n2", "other"), 200, () -> true);
+        assertThat(history.withoutReassigned()).hasValue(three.voters());
+        history.appended(history.proposal(3, new VotingConfiguration(four.voters(), three.voters(), 0)), 300);
+        assertThat(history.isReassigned(3)).isTrue();
+        assertThat(history.withoutReassigned()).hasValue(three.voters());
+
+        history.appended(history.proposal(3, three), 400);
+        history.appended(history.proposal(3, four), 500);
+        assertThat(history.isReassigned(3)).isFalse();
+        assertThat(history.withoutReassigned()).isEmpty();
+    }
+
+    @Test
+    void a_voter_that_the_leader_does_not_know_keeps_its_name() throws IOException {
+        var abandoned = open(100);
+        abandoned.appended(abandoned.proposal(2, BOTH), 200);
+        var history = new ConfigurationHistory(disk, membership("n0", "n1", "n2"), 200, () -> true);
+        assertThat(history.proposal(3, BOTH).names()).containsExactly("n0", "n1", "n2", "n3");
     }
 
     @Test

@@ -30,6 +30,9 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     /// Of its text, which members send each other in one message, or in one field of a request.
     public static final int MAX_CHARS = 30_000;
 
+    /// The lists of generation `n` of the first shard are numbered from `n` times this.
+    public static final long NUMBERS_PER_GENERATION = 1_000_000;
+
     public NodeList {
         nodes = List.copyOf(nodes);
         added = List.copyOf(added);
@@ -91,6 +94,24 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
 
     public boolean isAsFormed() {
         return number == 0;
+    }
+
+    /// The number of the first shard's generation that logged this list; 0 before any forced recovery.
+    public long generation() {
+        return number / NUMBERS_PER_GENERATION;
+    }
+
+    /// True if every node of `earlier` has the same number here, and no removal is undone. Only a forced recovery
+    /// produces a later list for which this is false.
+    public boolean continues(NodeList earlier) {
+        if (nodes.size() < earlier.nodes.size()) return false;
+        for (int i = 0; i < earlier.nodes.size(); i++) {
+            var before = earlier.nodes.get(i);
+            var now = nodes.get(i);
+            if (!now.node().equals(before.node())) return false;
+            if (before.role() == Role.LEFT && now.role() != Role.LEFT) return false;
+        }
+        return true;
     }
 
     /// Those with this role.
