@@ -56,7 +56,7 @@ final class FaultMix {
         if (!isRetentionShort) chosen.removeIf(fault -> fault == Fault.STAY_AWAY || fault.variesRetention());
         apply(options, chosen);
         chosen.removeIf(fault -> !fault.fits(mode, flush));
-        removeConflicts(chosen, options.with());
+        removeConflicts(chosen);
         // Most checks of version 5 clients need to know when a message is visible again.
         if (chosen.contains(Fault.VERSION_5)
                 && world.random("clocks of version 5").nextInt(4) > 0)
@@ -80,13 +80,10 @@ final class FaultMix {
         chosen.removeAll(options.without());
     }
 
-    private static void removeConflicts(Set<Fault> chosen, Set<Fault> requested) {
+    private static void removeConflicts(Set<Fault> chosen) {
         if (chosen.contains(Fault.MIRROR)) chosen.retainAll(MirrorRun.FAULTS);
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
-        // Nodes that are added on both sides of a recovery get the same numbers, and then one side stops.
-        if (chosen.contains(Fault.LOST_MAJORITY) && !requested.contains(Fault.CHANGE_VOTERS))
-            chosen.remove(Fault.CHANGE_VOTERS);
         if (!chosen.contains(Fault.VERSION_5)) chosen.remove(Fault.USERS);
         // A cluster that has grown accepts a configuration with fewer members or shards.
         if (chosen.contains(Fault.CHANGE_VOTERS) || chosen.contains(Fault.ADD_SHARD)) chosen.remove(Fault.OLD_CONFIG);

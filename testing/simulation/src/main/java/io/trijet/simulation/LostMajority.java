@@ -34,13 +34,23 @@ final class LostMajority extends FaultSource {
     private void strike(boolean isFirst) {
         var present =
                 cluster.members().stream().filter(member -> !member.isAbsent()).toList();
-        if (isOver() || present.size() < 3) return;
+        if (isOver()) return;
+        if (present.size() < 3) {
+            // The cluster may still grow.
+            world.after(RunPlan.SECOND, () -> strike(isFirst));
+            return;
+        }
         met(Situation.MAJORITY_LOST);
         var lost = choose(present, isFirst);
         var others = present.stream().filter(member -> !lost.contains(member)).toList();
         var fate = fate(isFirst);
         // The last that they acknowledge reaches no survivor.
-        cut(lost, others);
+        var cutOff = withSomeSpares(lost);
+        cut(
+                cutOff,
+                cluster.members().stream()
+                        .filter(member -> !cutOff.contains(member))
+                        .toList());
         if (fate == Fate.SCATTERED) cut(lost.subList(0, 1), lost.subList(1, lost.size()));
         long lasts = RunPlan.SECOND + chance.nextLong(cluster.plan().faultNanos() / 2 + 1);
         if (fate == Fate.CUT_OFF || fate == Fate.SCATTERED) splitClients(lost, others, lasts);
@@ -52,9 +62,17 @@ final class LostMajority extends FaultSource {
             if (fate == Fate.SCATTERED) operator.lookAfter(lost.subList(0, 1), isLate);
         });
         world.after(lasts, () -> {
-            for (var one : lost) for (var other : present) cluster.network().heal(one.id(), other.id());
+            for (var one : cutOff)
+                for (var other : cluster.members()) cluster.network().heal(one.id(), other.id());
             if (isFirst && chance.nextBoolean()) world.after(upTo(1_000), () -> strike(false));
         });
+    }
+
+    /// Machines that are not in the cluster yet are on either side of the partition, so that both sides can add nodes.
+    private List<SimulatedMember> withSomeSpares(List<SimulatedMember> lost) {
+        var side = new ArrayList<>(lost);
+        for (var member : cluster.members()) if (member.isAbsent() && chance.nextBoolean()) side.add(member);
+        return side;
     }
 
     /// Disks are destroyed only while the survivors are known to have a replica.

@@ -35,6 +35,7 @@ import java.util.random.RandomGenerator;
 final class SimulatedMember {
     private static final String JOINING = "joining";
     private static final String OPENING = "opening";
+    private static final String REMOVED = "was removed from the cluster";
     private static final long MAX_OPENING_NANOS = 300 * RunPlan.MILLI;
 
     private final World world;
@@ -57,6 +58,7 @@ final class SimulatedMember {
     private boolean wasWiped;
     private boolean isOld;
     private boolean isAbsent;
+    private boolean wasRejectedAsRemoved;
     /// The node list that other members send to a process that starts with an empty disk, before it becomes a
     /// broker.
     private NodeList nodes = NodeList.AS_FORMED;
@@ -244,6 +246,7 @@ final class SimulatedMember {
 
     /// The machine is part of the cluster no more, and may be used for something else.
     void retire() {
+        wasRejectedAsRemoved = false;
         isAbsent = true;
         machine.kill();
         wipe();
@@ -379,7 +382,7 @@ final class SimulatedMember {
     /// It was started once more before the machine was taken away.
     private static boolean wasRemoved(Throwable why) {
         var cause = why.getCause();
-        return cause != null && String.valueOf(cause.getMessage()).contains("was removed from the cluster");
+        return cause != null && String.valueOf(cause.getMessage()).contains(REMOVED);
     }
 
     private static boolean isAboutDisk(Throwable why) {
@@ -387,7 +390,16 @@ final class SimulatedMember {
         return false;
     }
 
+    /// True if the node reports that it was removed from the cluster, in a warning or by rejecting its start.
+    boolean reportsRemoval() {
+        return wasRejectedAsRemoved
+                || broker().flatMap(node -> node.parts().cluster().nodes().trouble())
+                        .filter(why -> why.contains(REMOVED))
+                        .isPresent();
+    }
+
     private void ended(Throwable why) {
+        wasRejectedAsRemoved |= wasRemoved(why);
         whenEnded.accept(this, why);
     }
 }

@@ -28,6 +28,7 @@ final class SimulatedVoterChanges {
     private static final int MAX_LISTED = 20;
 
     private final SimulatedCluster cluster;
+    private final RecoveryWatcher recoveries;
     private final World world;
     private final RandomGenerator chance;
     private final RandomGenerator joins;
@@ -43,7 +44,8 @@ final class SimulatedVoterChanges {
     private NodeList newest = NodeList.AS_FORMED;
     private final Set<SimulatedMember> retiring = new HashSet<>();
 
-    SimulatedVoterChanges(SimulatedCluster cluster) {
+    SimulatedVoterChanges(SimulatedCluster cluster, RecoveryWatcher recoveries) {
+        this.recoveries = recoveries;
         this.cluster = cluster;
         world = cluster.world();
         chance = world.random("voter changes");
@@ -109,6 +111,7 @@ final class SimulatedVoterChanges {
 
     /// Of any node, which passes it on.
     private void ask() {
+        if (cluster.wasRecovered()) replaceRelisted();
         var members =
                 cluster.members().stream().filter(member -> !member.isAbsent()).toList();
         members.get(chance.nextInt(members.size())).broker().ifPresent(this::ask);
@@ -174,11 +177,26 @@ final class SimulatedVoterChanges {
         }
     }
 
+    /// A forced recovery can undo a removal. The node then needs a new data directory.
+    private void replaceRelisted() {
+        for (var member : cluster.members()) {
+            if (!newest.isPresent(member.id()) || retiring.contains(member)) continue;
+            if (member.reportsRemoval()) wipe(member);
+            member.belongsTo(newest);
+        }
+    }
+
+    private void wipe(SimulatedMember member) {
+        member.retire();
+        // It may have held the only copy of what an abandoned side acknowledged.
+        if (cluster.wasRecovered()) recoveries.disksDestroyed();
+    }
+
     /// Its last process may run on for a while.
     private void retire(SimulatedMember member) {
         cluster.situations().met(Situation.NODE_REMOVED);
         world.after(isLast ? 0 : chance.nextLong(MAX_PAUSE_NANOS), () -> {
-            member.retire();
+            wipe(member);
             retiring.remove(member);
         });
     }

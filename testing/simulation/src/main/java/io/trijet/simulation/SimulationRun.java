@@ -70,7 +70,8 @@ final class SimulationRun {
         cluster = new SimulatedCluster(world, plan, situations, this::violated);
         operator = new SimulatedOperator(cluster);
         upgrade = new SimulatedUpgrade(cluster);
-        voterChanges = new SimulatedVoterChanges(cluster);
+        recovered = new RecoveryWatcher(cluster);
+        voterChanges = new SimulatedVoterChanges(cluster, recovered);
         addition = new SimulatedShardAddition(cluster);
         fifo = new SimulatedFifoTopic(cluster, this::violated);
         demands = new LivenessChecks(cluster);
@@ -89,7 +90,6 @@ final class SimulationRun {
         backups = new SimulatedBackups(cluster, this::violated);
         second = new SecondCluster(cluster, this::violated);
         rescuer = new RecoveringOperator(cluster);
-        recovered = new RecoveryWatcher(cluster);
     }
 
     static RunResult of(long seed, RunOptions choice) {

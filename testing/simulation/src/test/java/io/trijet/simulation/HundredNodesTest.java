@@ -26,7 +26,7 @@ final class HundredNodesTest {
     @Test
     void nobody_is_suspected_and_all_report_the_same_route_also_a_second_after_a_leader_died() {
         scene.sendAcknowledged(3);
-        var operator = new SimulatedVoterChanges(cluster);
+        var operator = new SimulatedVoterChanges(cluster, new RecoveryWatcher(cluster));
         operator.growWhole();
         // Asked after each event it would take longer than the nodes.
         for (int i = 0; i < 300 && !operator.isDone(); i++) scene.pass(100);
