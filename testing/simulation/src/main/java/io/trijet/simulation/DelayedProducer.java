@@ -8,7 +8,7 @@ import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.world.VirtualClock;
+import io.trijet.simulation.checker.WrongClockPeriod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,6 +26,7 @@ final class DelayedProducer extends SimulatedApplication {
     private static final List<Long> LEVEL_MILLIS = List.of(1_000L, 5_000L);
 
     private final List<DelayedMessages.Acknowledged> acknowledged = new ArrayList<>();
+    private final List<DelayedMessages.Attempt> attempts = new ArrayList<>();
     private int sequence;
 
     DelayedProducer(SimulatedClient caller) {
@@ -33,13 +34,15 @@ final class DelayedProducer extends SimulatedApplication {
     }
 
     /// Judges the logs of all members, which are stopped.
-    void check(Guarantee promise, Consumer<Violation> violated) {
+    void check(Guarantee promise, List<WrongClockPeriod> wrongClocks, Consumer<Violation> violated) {
         for (var member : caller.cluster().members())
-            for (var log : LogDump.delayed(member, TOPIC))
+            for (var log : LogDump.delayed(member, TOPIC)) {
+                wrongClocks.forEach(period -> log.allow(period, attempts));
                 log.check(
                         acknowledged,
                         promise,
                         what -> violated.accept(new Violation("delayed messages come once", what)));
+            }
     }
 
     @Override
@@ -54,9 +57,14 @@ final class DelayedProducer extends SimulatedApplication {
         var id = caller.self() + "-" + sequence++;
         int level = chance.nextInt(4) == 0 ? 1 + chance.nextInt(LEVEL_MILLIS.size()) : 0;
         long millis = level > 0 ? LEVEL_MILLIS.get(level - 1) : 1 + chance.nextLong(LONGEST_NANOS / RunPlan.MILLI);
-        long due = VirtualClock.FIRST_WALL_MILLIS + world.nanos() / RunPlan.MILLI + millis;
+        long sent = LeaderClockWatcher.trueMillis(caller.cluster());
+        long due = sent + millis;
         caller.ask(leader.get(), ask(shard, id, level, millis), reply -> {
             var outcome = SendProtocol.outcome(reply);
+            // A send that was not acknowledged may be stored at any later time.
+            long storedBy =
+                    outcome == SendOutcome.OK ? LeaderClockWatcher.trueMillis(caller.cluster()) : Long.MAX_VALUE;
+            attempts.add(new DelayedMessages.Attempt(id, sent, storedBy));
             if (outcome == SendOutcome.OK) {
                 situations.met(Situation.DELAYED_SEND_ACKNOWLEDGED);
                 long position = SendProtocol.positions(reply).getFirst();

@@ -32,6 +32,7 @@ final class SimulatedLoad {
     private final List<SimulatedTransactions> transactions = new ArrayList<>();
     private final List<DelayedProducer> delayed = new ArrayList<>();
     private final SimulatedPops pops;
+    private final LeaderClockWatcher clocks;
 
     SimulatedLoad(SimulatedCluster cluster, LivenessChecks demands) {
         this.cluster = cluster;
@@ -42,6 +43,8 @@ final class SimulatedLoad {
         if (plan.load().hasTransactions()) machines.add(new NodeId("t0"));
         pops = new SimulatedPops(cluster, history);
         machines.addAll(pops.machines());
+        clocks = new LeaderClockWatcher(cluster);
+        if (plan.faults().contains(Fault.WRONG_CLOCK) && WrongClocks.isTimeKnown(plan)) clocks.start();
     }
 
     /// The client machines whose links may be cut.
@@ -164,7 +167,7 @@ final class SimulatedLoad {
     /// Checks what the logs of the stopped members have of delayed and popped messages and of transactions. `starts`
     /// are the positions from which on every replica has its shard's log.
     void checkLogs(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
-        delayed.forEach(each -> each.check(promise, violated));
+        delayed.forEach(each -> each.check(promise, clocks.periods(), violated));
         pops.check(promise, starts, violated);
         for (var one : transactions)
             TransactionsEndAsDecided.check(

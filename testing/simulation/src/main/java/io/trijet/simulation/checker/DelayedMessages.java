@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Checks the delayed messages in one shard's log on one replica: each is delivered exactly once, and none early. Runs
-/// after all of them are due.
+/// after all of them are due. A message that a leader stored or delivered in a `WrongClockPeriod` may be mistimed.
 public final class DelayedMessages {
     /// A message comes at most so much before its time.
     private static final long EARLY_MILLIS = 1_000;
@@ -23,6 +23,9 @@ public final class DelayedMessages {
     /// A delayed send that was answered with success: its message waits at this position, and was not to come before
     /// `dueMillis` by the right time.
     public record Acknowledged(String shard, String id, long position, long dueMillis) {}
+
+    /// Any delayed send, which was stored between these true times if it was stored at all.
+    public record Attempt(String id, long fromMillis, long untilMillis) {}
 
     /// A message that waits, or waited.
     public record Waiting(long position, String id, long dueMillis) {}
@@ -37,6 +40,14 @@ public final class DelayedMessages {
     private final List<Ending> endings = new ArrayList<>();
     private final Map<String, Integer> delivered = new HashMap<>();
     private final Map<String, Long> deliveredMillis = new HashMap<>();
+
+    private final List<WrongClockPeriod> wrongClocks = new ArrayList<>();
+
+    /// The ids of messages whose due time a clock that was ahead may have computed: they may still wait.
+    private final Set<String> postponed = new HashSet<>();
+
+    /// By id, how much too early a clock that was behind may have made a message's due time.
+    private final Map<String, Long> advancedMillis = new HashMap<>();
 
     public DelayedMessages(String node, String shard, long logStart) {
         this.where = shard + " on " + node;
@@ -58,6 +69,17 @@ public final class DelayedMessages {
         deliveredMillis.merge(id, storeMillis, Math::min);
     }
 
+    /// Allows for the period's clock error in the deliveries and attempts of that period.
+    public void allow(WrongClockPeriod period, List<Attempt> attempts) {
+        if (!period.shard().equals(shard)) return;
+        wrongClocks.add(period);
+        for (var attempt : attempts) {
+            if (!period.overlaps(attempt.fromMillis, attempt.untilMillis)) continue;
+            if (period.errorMillis() > 0) postponed.add(attempt.id);
+            else advancedMillis.merge(attempt.id, -period.errorMillis(), Math::max);
+        }
+    }
+
     /// `promise` says whether what was acknowledged may be lost.
     public void check(List<Acknowledged> acknowledged, Guarantee promise, Consumer<String> violated) {
         Set<Long> ended = new HashSet<>();
@@ -73,17 +95,25 @@ public final class DelayedMessages {
             if (times > 1) violated.accept("message " + id + " was delivered " + times + " times in " + where);
         });
         for (var message : waiting)
-            if (!ended.contains(message.position)) violated.accept(message + " of " + where + " was never delivered");
+            if (!ended.contains(message.position) && !postponed.contains(message.id))
+                violated.accept(message + " of " + where + " was never delivered");
         for (var send : acknowledged) {
-            long early = send.dueMillis - deliveredMillis.getOrDefault(send.id, Long.MAX_VALUE);
-            if (early > EARLY_MILLIS + AGREED_MILLIS)
+            Long dated = deliveredMillis.get(send.id);
+            if (dated == null) continue;
+            long early = send.dueMillis - dated;
+            if (early > EARLY_MILLIS + AGREED_MILLIS + advancedMillis.getOrDefault(send.id, 0L))
                 violated.accept(send + " was delivered " + early + " ms early to " + where + ", by the true time");
-            if (deliveredMillis.containsKey(send.id) && early < -LATE_MILLIS)
+            if (early < -LATE_MILLIS && wrongClocks.stream().noneMatch(period -> period.showed(dated)))
                 violated.accept(send + " is dated " + -early + " ms late in " + where);
         }
         if (!promise.acknowledgedSurvives()) return;
         for (var send : acknowledged)
-            if (send.shard.equals(shard) && send.position >= logStart && !delivered.containsKey(send.id))
+            if (send.shard.equals(shard) && send.position >= logStart && !isDeliveredOrPostponed(send.id))
                 violated.accept(send + " was acknowledged and is not in " + where);
+    }
+
+    private boolean isDeliveredOrPostponed(String id) {
+        return delivered.containsKey(id)
+                || (postponed.contains(id) && waiting.stream().anyMatch(message -> message.id.equals(id)));
     }
 }

@@ -61,6 +61,41 @@ final class DelayedMessagesTest {
         assertThat(violations()).singleElement().asString().contains("is dated 3600001 ms late");
     }
 
+    /// The message was sent between 1,000 and 1,010 ms.
+    private void wrongClock(String shard, long fromMillis, long errorMillis) {
+        log.allow(
+                new WrongClockPeriod(shard, fromMillis, fromMillis + 500, errorMillis),
+                List.of(new DelayedMessages.Attempt("m", 1_000, 1_010)));
+    }
+
+    @Test
+    void a_message_may_still_wait_only_if_its_own_leader_was_ahead_when_it_was_sent() {
+        waits();
+        wrongClock("broker-b", 900, 60_000);
+        wrongClock("broker-a", 1_011, 60_000);
+        wrongClock("broker-a", 900, -60_000);
+        assertThat(violations()).hasSize(2);
+        wrongClock("broker-a", 900, 60_000);
+        assertThat(violations()).isEmpty();
+    }
+
+    @Test
+    void a_wrong_clock_does_not_excuse_a_lost_message() {
+        wrongClock("broker-a", 900, 60_000);
+        assertThat(violations()).singleElement().asString().contains("was acknowledged");
+    }
+
+    @Test
+    void a_clock_that_was_behind_excuses_no_more_than_its_error() {
+        waits();
+        ends(200, 5_000);
+        wrongClock("broker-a", 900, -3_000);
+        rightMillis = 10_000;
+        assertThat(violations()).isEmpty();
+        rightMillis = 10_001;
+        assertThat(violations()).singleElement().asString().contains("5001 ms early");
+    }
+
     @Test
     void one_that_never_comes_is_noticed() {
         waits();

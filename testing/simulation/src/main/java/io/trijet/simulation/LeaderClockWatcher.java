@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.broker.BrokerNode;
+import io.trijet.environment.NodeId;
+import io.trijet.simulation.checker.WrongClockPeriod;
+import io.trijet.world.VirtualClock;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Records when a leader used its own wrong clock because no member had supplied the agreed time within two seconds.
+/// Only then do the guarantees allow mistimed delayed messages.
+final class LeaderClockWatcher {
+    /// A leader waits for two seconds by its own monotonic clock, which drifts.
+    private static final long WAIT_MILLIS = 1_900;
+
+    private static final long TOLERANCE_MILLIS = 1_000;
+
+    private record NodeProcess(NodeId node, int number) {}
+
+    /// The error is part of the key because the clock may be set during a term.
+    private record LedTerm(int shard, long term, long errorSeconds) {}
+
+    /// The first and the last time at which a process had a wrong clock and had not compared it.
+    private record Uncompared(long fromMillis, long untilMillis) {}
+
+    private final SimulatedCluster cluster;
+    private final Map<NodeProcess, Uncompared> uncompared = new HashMap<>();
+    private final Map<LedTerm, WrongClockPeriod> periods = new LinkedHashMap<>();
+
+    LeaderClockWatcher(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /// Call this before a node starts with a wrong clock.
+    void start() {
+        cluster.world().invariant(this::look);
+    }
+
+    static long trueMillis(SimulatedCluster cluster) {
+        return VirtualClock.FIRST_WALL_MILLIS + cluster.world().nanos() / RunPlan.MILLI;
+    }
+
+    List<WrongClockPeriod> periods() {
+        return List.copyOf(periods.values());
+    }
+
+    private void look() {
+        for (var member : cluster.members()) {
+            var broker = member.broker();
+            if (broker.isPresent()) look(member, broker.get());
+        }
+    }
+
+    private void look(SimulatedMember member, BrokerNode broker) {
+        var clock = broker.parts().clock();
+        long now = trueMillis(cluster);
+        long error = clock.wallMillis() - now;
+        if (Math.abs(error) <= TOLERANCE_MILLIS) return;
+        var process = new NodeProcess(member.id(), member.machine().processes());
+        if (!clock.isCompared())
+            uncompared.merge(process, new Uncompared(now, now), (first, _) -> new Uncompared(first.fromMillis, now));
+        var waited = uncompared.get(process);
+        if (waited == null || waited.untilMillis - waited.fromMillis < WAIT_MILLIS) return;
+        for (int shard = 0; shard < cluster.shards().size(); shard++) {
+            var lead = broker.parts().routes().leads().of(shard);
+            if (lead.isHere()) extend(new LedTerm(shard, lead.term(), error / 1_000), now, error);
+        }
+    }
+
+    private void extend(LedTerm term, long nowMillis, long errorMillis) {
+        var before = periods.get(term);
+        long from = before == null ? nowMillis : before.fromMillis();
+        periods.put(term, new WrongClockPeriod(cluster.shards().get(term.shard), from, nowMillis, errorMillis));
+    }
+}
