@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.foreign.ValueLayout;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,8 +61,18 @@ final class DivergedLimitsTest {
     @Test
     void the_youngest_is_kept_however_large() throws IOException {
         var log = fixture.format(LogFixture.TINY.withDiverged(new DivergedLimits(0, 1)));
-        cut(log, 2);
-        assertThat(kept()).hasSize(1);
+        for (var text : List.of("first", "second", "third")) {
+            fixture.on(() -> LogFixture.append(log, 1, text));
+            fixture.persist(log);
+            var tail = LogFixture.bytes(log);
+            fixture.on(() -> log.truncateTo(0));
+            fixture.settle();
+            assertThat(kept()).hasSize(1);
+            assertThat(DivergedTails.content(fixture.shard(), kept().getFirst()).toArray(ValueLayout.JAVA_BYTE))
+                    .as(text)
+                    .isEqualTo(tail);
+        }
+        assertThat(fixture.meter().count(StorageMetric.DIVERGED_FILES_DROPPED)).isEqualTo(2);
     }
 
     @Test

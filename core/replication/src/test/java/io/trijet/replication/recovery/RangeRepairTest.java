@@ -4,6 +4,7 @@ package io.trijet.replication.recovery;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicatedShard;
@@ -16,8 +17,12 @@ import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.StorageMetric;
+import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
 import io.trijet.world.LinkQuality;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.ValueLayout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +192,22 @@ final class RangeRepairTest {
             assertThat(cluster.member(i).log().corruptRanges()).hasSize(1);
             assertThat(cluster.member(i).failures).isEmpty();
             assertThat(cluster.member(i).replication().view().trouble()).isEmpty();
+            var member = cluster.member(i);
+            assertThatThrownBy(() -> readId(member, cluster.acked.get(17)))
+                    .hasCauseInstanceOf(CorruptRecordException.class);
+            for (var neighbour : List.of(cluster.acked.get(16), cluster.acked.get(18)))
+                assertThat(readId(member, neighbour)).isEqualTo(neighbour.id());
+            assertThat(member.meter().count(StorageMetric.DAMAGE_REPAIRED)).isZero();
+        }
+    }
+
+    /// Reads a message's first bytes as a pull does. They lie before the bit that `rot` flips.
+    private static long readId(ShardMember member, ReplicatedShard.Acked message) {
+        long record = message.end() - RecordLayout.sizeOf(200);
+        try (var view = member.log().read(record, record + RecordLayout.HEADER_BYTES, Long.BYTES)) {
+            return view.bytes().get(ValueLayout.JAVA_LONG_UNALIGNED, 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

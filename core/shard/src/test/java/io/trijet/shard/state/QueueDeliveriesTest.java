@@ -33,20 +33,21 @@ final class QueueDeliveriesTest {
                     deliveries = deliveries.without(done);
                     model.remove(done);
                 }
-                compare(deliveries, model);
+                compare(deliveries, model, "seed " + seed);
             }
         }
     }
 
-    private static void compare(QueueDeliveries deliveries, Map<Long, Popped> model) {
+    private static void compare(QueueDeliveries deliveries, Map<Long, Popped> model, String seed) {
         var found = new TreeMap<Long, Popped>();
         for (long offset = 0; offset < OFFSETS + Delivery.MAX; offset++) {
             var of = deliveries.of(offset);
             if (of != null) found.put(offset, new Popped(of.attempt(), of.dueMillis()));
         }
-        assertThat(found).isEqualTo(model);
-        assertThat(deliveries.messageCount()).isEqualTo(model.size());
+        assertThat(found).as(seed).isEqualTo(model);
+        assertThat(deliveries.messageCount()).as(seed).isEqualTo(model.size());
         assertThat(deliveries.nextDueMillis())
+                .as(seed)
                 .isEqualTo(model.values().stream().mapToLong(Popped::dueMillis).min());
         long due = deliveries.due(25, Integer.MAX_VALUE).stream()
                 .mapToLong(Delivery::count)
@@ -54,8 +55,9 @@ final class QueueDeliveriesTest {
         long later = deliveries.dueAfter(25, Integer.MAX_VALUE).stream()
                 .mapToLong(Delivery::count)
                 .sum();
-        assertThat(due + later).isEqualTo(model.size());
+        assertThat(due + later).as(seed).isEqualTo(model.size());
         assertThat(due)
+                .as(seed)
                 .isEqualTo(model.values().stream()
                         .filter(each -> each.dueMillis() <= 25)
                         .count());

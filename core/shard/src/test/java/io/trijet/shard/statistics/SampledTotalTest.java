@@ -3,7 +3,14 @@ package io.trijet.shard.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SampledTotalTest {
     private final SampledTotal total = new SampledTotal();
@@ -30,5 +37,28 @@ final class SampledTotalTest {
             total.sample();
         }
         assertThat(total.perSecond()).isEqualTo("16.0 6.0 1.5");
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void rates_are_the_averages_of_the_last_seconds(int seed) {
+        var random = new Random(seed);
+        var sampled = new SampledTotal();
+        var bySecond = new ArrayList<Long>();
+        while (bySecond.size() < 1_500) {
+            bySecond.add(random.nextLong(1_000_000));
+            sampled.add(bySecond.getLast());
+            sampled.sample();
+            if (random.nextInt(30) > 0) continue;
+            var expected = IntStream.of(10, 60, 600)
+                    .mapToDouble(seconds -> bySecond.reversed().stream()
+                            .limit(seconds)
+                            .mapToLong(Long::longValue)
+                            .average()
+                            .orElseThrow())
+                    .mapToObj(rate -> String.format(Locale.ROOT, "%.1f", rate))
+                    .collect(Collectors.joining(" "));
+            assertThat(sampled.perSecond()).isEqualTo(expected);
+        }
     }
 }

@@ -10,8 +10,10 @@ import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -181,5 +183,49 @@ final class KeyIndexTest {
         for (int key = 0; key < 7; key++)
             assertThat(again.query("topic#" + key, 100, 0, Long.MAX_VALUE)).allMatch(hit -> hit.record() >= 1000);
         assertThat(node.meter().count(StorageMetric.INDEX_ENTRIES_IGNORED)).isEqualTo(10);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void queries_find_what_a_list_has_through_merges_truncations_deletions_and_power_cuts(int seed) throws IOException {
+        var random = new Random(seed);
+        var log = new ArrayList<String>();
+        int start = 0;
+        var keys = open();
+        for (int step = 0; step < 60; step++) {
+            switch (random.nextInt(10)) {
+                case 0 -> {
+                    node.cutPower();
+                    node.start();
+                    keys = open();
+                    keys.deleteBelow(100L * start);
+                }
+                case 1 -> {
+                    log.subList(Math.max(start, log.size() - random.nextInt(30)), log.size())
+                            .clear();
+                    keys.truncateAfter(100L * log.size());
+                }
+                case 2 -> {
+                    start = Math.max(start, Math.min(start + random.nextInt(30), (int) (keys.durablePosition() / 100)));
+                    keys.deleteBelow(100L * start);
+                }
+                case 3, 4 -> world.runFor(Duration.ofSeconds(1).toNanos());
+                default -> random.ints(random.nextInt(25), 0, 9).forEach(key -> log.add("topic#" + key));
+            }
+            for (int message = (int) (keys.position() / 100); message < log.size(); message++) {
+                keys.append(log.get(message), 100L * message, 100L * message + 32, message);
+                keys.fedTo(100L * (message + 1));
+            }
+            var key = "topic#" + random.nextInt(10);
+            int maxCount = 1 + random.nextInt(40);
+            int untilMillis = log.size() - 1 - random.nextInt(10);
+            var expected = new ArrayList<Long>();
+            for (int message = untilMillis; message >= start && expected.size() < maxCount; message--)
+                if (log.get(message).equals(key)) expected.add(100L * message);
+            assertThat(records(keys, key, maxCount, 0, untilMillis))
+                    .as("step %d", step)
+                    .isEqualTo(expected);
+        }
+        assertThat(failures).isEmpty();
     }
 }
