@@ -21,6 +21,8 @@ import io.trijet.storage.index.IndexConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Half messages without a decision survive what happens to logs and indexes: retention, restarts, a lost
@@ -212,5 +214,23 @@ class HalfMessagesOnDiskTest {
         cluster.pass(Duration.ofSeconds(2));
         assertThat(commit(client, sent)).isZero();
         assertThat(delivered(0)).containsExactly("half");
+    }
+
+    @Test
+    @Tag("long")
+    void thousands_of_pending_transactions_are_saved_in_steps_while_some_are_decided() {
+        cluster.start();
+        var client = client(0);
+        var sent = IntStream.range(0, 2_100)
+                .mapToObj(i -> sendHalf(client, "half " + i))
+                .toList();
+        for (int i = 0; i < 3; i++) client.sendMessage("filling", 0, FILLING, MessageProperties.NONE);
+        assertThat(commit(client, sent.get(2_050))).isZero();
+        cluster.pass(Duration.ofSeconds(1));
+
+        cluster.node(0).cutPower();
+        cluster.start();
+        for (int i : List.of(0, 2_050, 2_099)) commit(client(0), sent.get(i));
+        assertThat(delivered(0)).containsExactly("half 2050", "half 0", "half 2099");
     }
 }

@@ -9,7 +9,10 @@ import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.TopicProducers;
+import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
@@ -109,5 +112,50 @@ class OperatorRequestsTest {
         cluster.node(1).rot("message 2");
         assertThat(offsets(read(1, new Start.Time(1), false, 10))).containsExactly(0L, 1L, 3L, 4L);
         assertThat(offsets(read(1, new Start.Time(1), true, 10))).containsExactly(4L, 3L, 1L, 0L);
+    }
+
+    @Test
+    void a_follower_finds_a_message_by_its_physical_offset_and_nothing_beside_it() {
+        var sent = new TestClient(cluster, cluster.node(0)).sendMessage("T", "wanted");
+        long offset = MessageId.parse(TestClient.field(sent, "msgId")).physicalOffset();
+        cluster.pass(Duration.ofSeconds(1));
+        var found = new ArrayList<Optional<String>>();
+        for (long asked : List.of(offset, offset + 1, -1L, Long.MAX_VALUE)) {
+            int before = found.size();
+            cluster.node(1)
+                    .broker()
+                    .requests()
+                    .find(
+                            asked,
+                            message -> found.add(message.map(bytes -> TestClient.text(
+                                    MessageCodec.decode(bytes, 0).body()))));
+            cluster.until(() -> found.size() > before);
+        }
+        assertThat(found).containsExactly(Optional.of("wanted"), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    @Test
+    void the_producers_of_a_topic_are_listed_with_their_messages_to_that_topic() {
+        new TestClient(cluster, cluster.node(0)).sendMessage("other", "m");
+        var answers = new ArrayList<Optional<Frame>>();
+        cluster.node(1)
+                .broker()
+                .requests()
+                .askMember(
+                        new NodeId("n0"),
+                        TestCluster.SHARD,
+                        RequestCode.GET_TOPIC_PRODUCERS,
+                        Fields.of("topic", "T"),
+                        answers::add);
+        cluster.until(() -> !answers.isEmpty());
+
+        assertThat(TopicProducers.fromJson(
+                                Json.read(answers.getFirst().orElseThrow().body()))
+                        .producers())
+                .singleElement()
+                .satisfies(producer -> {
+                    assertThat(producer.host()).isEqualTo("10.0.1.1");
+                    assertThat(producer.messages()).isEqualTo(5);
+                });
     }
 }

@@ -339,4 +339,18 @@ final class PushPermissionsTest {
 
         assertThat(owner.await(waiting).code()).isEqualTo(ResponseCode.NO_PERMISSION);
     }
+
+    @Test
+    void a_producer_with_the_former_secret_gets_checks_until_the_rotation_is_finished() {
+        var info = new UserInfo(OWNER.user(), Optional.of("rotated"), Optional.empty(), Optional.empty());
+        var fields = Fields.of("username", OWNER.user(), "overlapMillis", "300000");
+        succeeded(client(0, ADMIN).ask(RequestCode.AUTH_ROTATE_SECRET, fields, info.encode()));
+        var owner = member(0, OWNER);
+        leaveUndecided();
+        assertThat(checks(owner)).hasSize(MAX_CHECKS);
+
+        succeeded(client(0, ADMIN).ask(RequestCode.AUTH_FINISH_ROTATION, fields));
+        leaveUndecided();
+        assertThat(checks(owner)).hasSize(MAX_CHECKS);
+    }
 }

@@ -6,6 +6,7 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld.Node;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
@@ -345,5 +346,62 @@ final class QuotasTest {
                 change.encode());
 
         assertThat(answer.remark()).contains("a consumer group does not send messages");
+    }
+
+    @Test
+    void a_large_response_counts_and_a_consumer_that_would_wait_too_long_is_rejected() {
+        for (int i = 0; i < 4; i++) world.send(TOPIC, 0, "x".repeat(LARGE_BYTES));
+        var consumer = world.connect();
+        world.heartbeat(world.leader(), consumer, "c1", "g", TOPIC, "*");
+        set("group:g", Map.of(QuotaKind.BYTES_OUT.key(), "2KB/s"));
+        var pull = ConsumerWorld.pull("g", TOPIC, 0, 0);
+        assertThat(ConsumerWorld.bodies(world.ask(world.leader(), consumer, RequestCode.PULL_MESSAGE, pull)))
+                .hasSize(4);
+
+        var rejection = world.ask(world.leader(), consumer, RequestCode.PULL_MESSAGE, pull);
+        assertThat(rejection.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(rejection.remark()).contains("group:g", QuotaKind.BYTES_OUT.key());
+        world.world.runFor(12 * SECOND);
+        assertThat(world.ask(world.leader(), consumer, RequestCode.PULL_MESSAGE, pull)
+                        .code())
+                .isZero();
+    }
+
+    @Test
+    void long_polls_under_a_quota_are_woken_by_a_message_and_dropped_with_their_connection() {
+        var consumer = world.connect();
+        world.heartbeat(world.leader(), consumer, "c1", "g", TOPIC, "*");
+        set("group:g", Map.of(QuotaKind.MESSAGES_OUT.key(), "100/s"));
+        var memory = world.leader().machine().environment().memory();
+        int woken =
+                world.post(world.leader(), consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", TOPIC, 0, 0));
+        world.post(world.leader(), consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", TOPIC, 1, 0));
+        world.send(TOPIC, 0, "news");
+        world.settle();
+        assertThat(consumer.answer(woken).map(ConsumerWorld::bodies)).hasValue(List.of("news"));
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isPositive();
+
+        consumer.hangUp();
+        world.settle();
+        assertThat(memory.usedBytes(MemoryShare.POLLS)).isZero();
+    }
+
+    @Test
+    void a_throttled_send_whose_outcome_is_unknown_closes_the_connection() {
+        set(ANN, Map.of(QuotaKind.MESSAGES_IN.key(), "1/s"));
+        var leader = world.leader();
+        var follower = world.node(leader == world.node(0) ? 1 : 0);
+        var ann = new Producer("ann", 10);
+        ann.post(follower);
+        world.world.runFor(100 * MILLI);
+        int throttled = ann.post(follower);
+        assertThat(world.world.runUntil(() -> follower.count(BrokerMetric.REQUESTS_SLOWED_BY_QUOTA) == 1, SECOND))
+                .isTrue();
+        world.world.runFor(1);
+        leader.kill();
+        world.world.runFor(5 * SECOND);
+
+        assertThat(ann.line.answer(throttled)).isEmpty();
+        assertThat(ann.line.closedBecause()).isNotEmpty();
     }
 }

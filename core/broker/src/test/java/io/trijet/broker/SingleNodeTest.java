@@ -24,6 +24,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
+import io.trijet.storage.DamagedLogException;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -564,5 +565,24 @@ class SingleNodeTest {
             fields.add(name, name.equals("m") ? "true" : value);
         });
         return fields.build();
+    }
+
+    /// A start verifies only the youngest segment, so the indexer is the first to read the damage.
+    @Test
+    void damage_that_blocks_indexing_stops_the_node_and_the_next_start_names_it() {
+        var client = started();
+        client.sendMessage("T", "DAMAGE-ME");
+        for (int i = 0; i < 4; i++) client.sendMessage("T", "x".repeat(300_000));
+        cluster.pass(Duration.ofSeconds(1));
+        var node = cluster.node(0);
+        node.kill();
+        node.rot("DAMAGE-ME");
+        var failures = new ArrayList<Throwable>();
+        node.machine.whenFailed(failures::add);
+
+        node.start();
+        cluster.until(() -> !failures.isEmpty());
+        assertThat(failures.getFirst()).hasMessage("indexing stops");
+        assertThatThrownBy(node::open).hasRootCauseInstanceOf(DamagedLogException.class);
     }
 }

@@ -8,8 +8,6 @@ import java.util.Set;
 /// Provides a shard's replication with the zones of the nodes, and receives its measurements of this node's disk.
 /// Thread-safe.
 public interface Sites {
-    /// For a cluster without zones, in which nobody looks for slow nodes.
-    Sites NONE = new Sites() {};
 
     /// The members of each zone, if acknowledgements need two zones; else none.
     default List<Set<NodeId>> acknowledgingZones() {
@@ -17,9 +15,7 @@ public interface Sites {
     }
 
     /// Empty if it is not known.
-    default String zoneOf(NodeId member) {
-        return "";
-    }
+    String zoneOf(NodeId member);
 
     /// False for a member outside of the zones that are preferred to lead.
     default boolean isInLeaderZone(NodeId member) {

@@ -4,6 +4,7 @@ package io.trijet.replication;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.replication.state.RunHistory;
 import io.trijet.world.DiskSnapshot;
 import java.io.IOException;
@@ -189,5 +190,49 @@ final class RollbackTest {
         cluster.member(other).node.kill();
         cluster.sendSafely(cluster.awaitLeader(), 3);
         assertThat(cluster.member(number).view().trouble()).isEmpty();
+    }
+
+    @Test
+    void an_older_copy_whose_loss_is_accepted_before_its_first_start_counts_also_after_a_restart() throws IOException {
+        var cluster = ReplicatedShard.running(11, ReplicationMode.RAFT, 3);
+        var member = rollBackSecond(cluster);
+        assertThat(ReplicationFactory.acceptLoss(member.memory())).isTrue();
+        member.start();
+        cluster.run(2 * SECOND);
+        member.node.kill();
+        member.start();
+
+        cluster.member(0).node.kill();
+        cluster.sendSafely(cluster.awaitLeader(), 3);
+        assertThat(member.count(ReplicationMetric.OLDER_COPIES)).isZero();
+    }
+
+    @Test
+    void an_older_copy_that_cannot_store_its_new_id_stops_and_is_detected_again() throws IOException {
+        var cluster = ReplicatedShard.running(12, ReplicationMode.RAFT, 3);
+        var member = rollBackSecond(cluster);
+        member.start();
+        member.disk().faults().failWrites(name -> name.contains("runs"), 1);
+        cluster.await("stopped", () -> !member.failures.isEmpty());
+
+        member.node.kill();
+        member.start();
+        cluster.awaitInSync(0);
+        assertCountsAgain(cluster, 1);
+    }
+
+    /// Leaves the second member stopped, on a backup that lacks its last two runs.
+    private static ShardMember rollBackSecond(ReplicatedShard cluster) throws IOException {
+        var member = cluster.member(1);
+        member.node.kill();
+        var backup = DiskSnapshot.of(member.disk());
+        for (int run = 0; run < 2; run++) {
+            member.start();
+            cluster.sendSafely(0, 2);
+            cluster.run(2 * SECOND);
+            member.node.kill();
+        }
+        restore(cluster, 1, backup);
+        return member;
     }
 }

@@ -179,7 +179,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
                 cluster.background(id()),
                 level(),
                 cluster.requestChangeCount(),
-                Sites.NONE);
+                _ -> "");
         var opened = ReplicationFactory.open(cluster.mode, parts);
         replication = opened;
         watching.start();

@@ -23,6 +23,7 @@ import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.grpc.wire.TransactionResolution;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.RecallHandle;
+import io.trijet.protocol.name.QuotaKind;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
@@ -217,5 +218,19 @@ final class SendingTest {
         assertThat(response.getEntriesList())
                 .extracting(entry -> entry.getStatus().getCode())
                 .containsExactly(Code.UNSUPPORTED, Code.MESSAGE_PROPERTY_CONFLICT_WITH_TYPE);
+    }
+
+    @Test
+    void a_producer_above_its_quota_gets_its_responses_later() {
+        cluster.set("topic:" + TOPIC, QuotaKind.MESSAGES_IN.key(), "2/s");
+        var began = cluster.now();
+        for (int i = 0; i < 12; i++)
+            assertThat(client.send(List.of(client.message(TOPIC, _ -> {})))
+                            .getStatus()
+                            .getCode())
+                    .isEqualTo(Code.OK);
+
+        assertThat(cluster.now().minus(began)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(6));
+        assertThat(receiveAll(TOPIC)).hasSize(12);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// A replica whose kept messages go to an archive, and the list of files there, which the broker's state has.
 final class ArchiveFixture implements KeptArchive.Listener {
@@ -28,6 +29,9 @@ final class ArchiveFixture implements KeptArchive.Listener {
     final NavigableMap<Long, ArchivedFile> archived = new TreeMap<>();
     final Set<QueueKey> readable = new TreeSet<>();
     KeptArchive archive;
+    Consumer<IOException> whenFailed = why -> {
+        throw new AssertionError(why);
+    };
 
     ArchiveFixture(long seed) throws IOException {
         replica = new KeptFixture(seed);
@@ -64,7 +68,7 @@ final class ArchiveFixture implements KeptArchive.Listener {
 
     @Override
     public void failed(IOException why) {
-        throw new AssertionError(why);
+        whenFailed.accept(why);
     }
 
     /// The next process opens what the last one left.

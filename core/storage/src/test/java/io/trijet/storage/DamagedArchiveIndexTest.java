@@ -13,7 +13,9 @@ import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.world.SimulatedDisk;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// Damage in the index that a replica has of an archived file, and in a file that is to be archived.
@@ -113,5 +115,57 @@ final class DamagedArchiveIndexTest {
         archiveFirst();
         assertThat(test.replica.fixture.meter().count(StorageMetric.ARCHIVED_FILES_REPLACED))
                 .isEqualTo(1);
+    }
+
+    @Test
+    void a_failed_fsync_of_a_downloaded_index_is_reported_and_the_local_messages_stay() throws IOException {
+        var failures = new ArrayList<IOException>();
+        test.whenFailed = failures::add;
+        files.faults().failFsyncs(name -> name.endsWith("indexing"), 1);
+        archiveFirst();
+        assertThat(failures).hasSize(1);
+
+        test.restart();
+        test.replica.assertKeptFrom(0);
+    }
+
+    @Test
+    void an_index_that_expires_while_it_waits_for_its_check_is_not_reported_as_damaged() throws IOException {
+        var entries = test.replica.queues.get(QUEUES.get(0), 0, 50);
+        test.archiveAll();
+        var names = files.names();
+        // Each of these positions lies in a message of another topic.
+        test.replica.fixture.on(() -> {
+            for (int offset : List.of(1, 15))
+                assertThat(test.replica.log.holds(entries.get(offset).record() - 1))
+                        .isFalse();
+            test.replica.queues.topicBegins(
+                    "audit", test.archived.pollFirstEntry().getKey(), test.replica.queues.position());
+        });
+        test.follow();
+        test.replica.deleteSegments(6);
+        assertThat(files.names()).hasSize(names.size() - 1);
+
+        test.replica.fixture.on(test.replica.log::startScrubbing);
+        test.replica.fixture.settle();
+        assertThat(test.replica.fixture.meter().count(StorageMetric.SCRUBBED_BYTES))
+                .as("the size of the other suspect index")
+                .isIn(files.names().stream()
+                        .map(name -> (long) files.bytes(name).length)
+                        .toList());
+        assertThat(damage()).isEmpty();
+    }
+
+    @Test
+    void until_an_archive_is_attached_an_index_is_neither_damaged_nor_deleted() throws IOException {
+        var name = archiveFirst();
+        test.replica.fixture.powerCut();
+        test.replica.open();
+
+        assertThatThrownBy(() -> test.read(QUEUES.get(0))).hasMessageContaining("it is in the archive");
+        scrub();
+        assertThat(damage()).isEmpty();
+        test.replica.fixture.on(() -> test.replica.kept.deleteBelow(new TreeMap<>()));
+        assertThat(files.names()).containsExactly(name);
     }
 }

@@ -6,6 +6,7 @@ import static io.trijet.storage.LogFixture.SEGMENT_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.storage.kept.KeptBackup;
 import io.trijet.storage.kept.OlderKeptFiles;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.world.NodeDied;
@@ -296,5 +297,30 @@ final class KeptRepairTest {
         test.fixture.powerCut();
         test.open();
         assertSound(test);
+    }
+
+    @Test
+    void a_file_opens_by_its_second_frame_and_is_rejected_without_either() throws IOException {
+        var name = files(test).names().getFirst();
+        files(test).rot(name, 10, 1);
+        test.fixture.powerCut();
+        test.open();
+        test.assertKeptFrom(0);
+
+        files(test).rot(name, files(test).bytes(name).length - 10, 1);
+        test.fixture.powerCut();
+        assertThatThrownBy(test::open).hasMessageContaining(name + " is damaged");
+        assertThatThrownBy(() -> KeptBackup.open(test.fixture.shard(), List.of()))
+                .isInstanceOf(KeptBackup.DamagedFileException.class);
+        assertThat(files(test).names()).contains(name);
+    }
+
+    @Test
+    void the_log_is_not_deleted_if_the_disk_loses_the_writes_of_its_copy() throws IOException {
+        test.fixture.root().faults().loseWrites(name -> name.contains("kept/"), Integer.MAX_VALUE);
+        test.deleteSegments(SEGMENTS + 2);
+
+        assertThat(test.fixture.failures).singleElement().asString().contains("differs from what was written");
+        assertThat(test.log.startPosition()).isEqualTo((long) SEGMENTS * SEGMENT_BYTES);
     }
 }

@@ -2,9 +2,12 @@
 package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.Meter;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -63,5 +66,22 @@ final class LogInspectionTest {
         assertThat(LogInspection.diverged(fixture.shard()))
                 .singleElement()
                 .satisfies(kept -> assertThat(kept.isWhole()).isFalse());
+    }
+
+    @Test
+    void a_directory_without_a_log_or_with_a_destroyed_mark_is_rejected_with_the_reason() throws IOException {
+        assertThatThrownBy(() -> LogInspection.walk(fixture.shard(), LogFixture.SEGMENT_BYTES, (_, _) -> {}))
+                .hasMessageContaining("never formatted");
+
+        CommitLog.format(
+                new StorageContext(fixture.shard(), fixture.lane(), fixture.node.clock(), Meter.NONE),
+                LogFixture.IDENTITY,
+                LogFixture.TINY);
+        fixture.shard()
+                .replace(
+                        DurableMark.NAME,
+                        MemorySegment.ofArray(new byte[fixture.shard().bytes(DurableMark.NAME).length]));
+        assertThatThrownBy(() -> LogInspection.walk(fixture.shard(), LogFixture.SEGMENT_BYTES, (_, _) -> {}))
+                .hasMessageContaining("both slots");
     }
 }

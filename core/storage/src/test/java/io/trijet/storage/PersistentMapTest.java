@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.TreeMap;
@@ -119,5 +120,11 @@ class PersistentMapTest {
         assertThat(empty.withoutRange("a", "b")).isSameAs(empty).isEmpty();
         assertThatThrownBy(empty::firstKey).isInstanceOf(NoSuchElementException.class);
         assertThatThrownBy(empty::lastKey).isInstanceOf(NoSuchElementException.class);
+    }
+
+    @Test
+    void it_equals_and_hashes_like_any_map_with_the_same_entries() {
+        var map = PersistentMap.<String, Integer>empty().with("b", 2).with("a", 7);
+        assertThat(map).isEqualTo(Map.of("a", 7, "b", 2)).hasSameHashCodeAs(Map.of("a", 7, "b", 2));
     }
 }

@@ -167,6 +167,9 @@ final class DifferingRetentionTest {
         var world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, keeping(LONG));
         world.createTopic("kept", 1, "+reserve.time=48");
         world.send("kept", 0, "stays");
+        // More queues than are counted in one step.
+        world.createTopic("wide", 40);
+        for (int queue = 0; queue < 40; queue++) world.send("wide", queue, "goes");
         fill(world);
         restart(world, 0, keeping(LONG));
         world.world.runFor(10 * SECOND);
@@ -185,7 +188,7 @@ final class DifferingRetentionTest {
 
         var first = ConsumerWorld.pull("g", "T", 0, 39, 4, 0, "*", 0);
         var answer = world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, first);
-        assertThat(counted).containsExactly(ConsumerWorld.number(answer, "minOffset"));
+        assertThat(counted).containsExactly(40 + ConsumerWorld.number(answer, "minOffset"));
     }
 
     @Test

@@ -12,10 +12,12 @@ import io.trijet.protocol.json.Json;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Topics whose messages may only take so much room (`reserve.size`), on nodes that keep 2 MiB of log.
@@ -125,5 +127,25 @@ final class SizedTopicsTest {
 
     private long keptBytes() {
         return world.leader().machine().meter().gauge(StorageMetric.KEPT_BYTES);
+    }
+
+    @Test
+    @Tag("long")
+    void a_count_that_meets_a_damaged_kept_entry_resumes_after_the_repair_and_counts_nothing_twice() {
+        world.createTopic("audit", QUEUES, "+reserve.time=720");
+        write("audit", 34);
+        assertHas("audit", 17, 17);
+        // A file's entries precede its two tables, which name each queue once.
+        var kept = world.leader().machine().disk().directory("group-0").directory("kept");
+        var name = kept.names().getFirst();
+        var content = new String(kept.bytes(name), StandardCharsets.ISO_8859_1);
+        int tableAt = content.length();
+        for (int line = 0; line < 2 * QUEUES; line++) tableAt = content.lastIndexOf("audit", tableAt - 1);
+        kept.rot(name, tableAt - 40, 1);
+
+        world.createTopic("audit", QUEUES, "+reserve.size=3MiB");
+        assertHas("audit", 15, 16);
+        assertThat(world.leader().machine().meter().count(StorageMetric.KEPT_FILES_REPAIRED))
+                .isOne();
     }
 }

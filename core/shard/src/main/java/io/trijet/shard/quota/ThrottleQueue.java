@@ -84,10 +84,6 @@ final class ThrottleQueue {
         return isClosed;
     }
 
-    int count() {
-        return room.count();
-    }
-
     long nowNanos() {
         return clock.nanos();
     }

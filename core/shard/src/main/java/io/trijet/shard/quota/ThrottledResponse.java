@@ -4,7 +4,6 @@ package io.trijet.shard.quota;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.HeapBytes;
 import java.lang.foreign.MemorySegment;
-import java.util.List;
 
 /// Delays a client's response until a given time.
 final class ThrottledResponse extends AnswerPath {
@@ -24,11 +23,5 @@ final class ThrottledResponse extends AnswerPath {
             if (held.hold(untilNanos, own.byteSize(), () -> client.push(own))) return;
         }
         client.push(bytes);
-    }
-
-    /// Answers to sends have no such body: it would be held on to for as long.
-    @Override
-    public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
-        client.push(head, body, whenDone);
     }
 }

@@ -95,4 +95,14 @@ final class NodeListTest {
                 .containsExactly(Optional.empty(), Optional.of(N0), Optional.of(N1), Optional.of(N3));
         assertThat(nodes.find(N2)).as("somebody may still speak of it").isPresent();
     }
+
+    @Test
+    void only_a_learner_can_be_marked_as_leaving() {
+        var marked = grown().withLeaving(Set.of(N0, N2));
+        assertThat(marked.with(Role.LEAVING)).containsExactly(N2);
+        assertThat(marked.with(Role.VOTER)).containsExactly(N0, N1, N3);
+
+        var without = grown().after(Set.of(N0, N1, N3), new TreeMap<>(), Set.of(N2));
+        assertThat(without.withLeaving(Set.of(N2))).isEqualTo(without);
+    }
 }

@@ -196,4 +196,13 @@ final class StateSizesTest {
         writer.writeSome(Integer.MAX_VALUE);
         return writer.bytes();
     }
+
+    @Test
+    void the_heap_that_a_failure_advises_is_read_back_and_holds_the_state() {
+        var size = new StateSize(300L << 20, 300L << 20);
+        long heapBytes = StateSize.advisedMebibytes("the node stopped: " + size.advice()) << 20;
+        assertThat(new MemoryBudget(heapBytes / 30 * 29).limitBytes(MemoryShare.STATE))
+                .isBetween(size.bytes(), size.bytes() * 3 / 2);
+        assertThat(StateSize.advisedMebibytes("the disk failed")).isZero();
+    }
 }

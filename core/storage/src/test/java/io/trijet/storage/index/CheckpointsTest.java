@@ -4,6 +4,7 @@ package io.trijet.storage.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.NodeId;
+import io.trijet.storage.DataDirectory;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import io.trijet.world.SimulatedDisk;
@@ -210,5 +211,27 @@ final class CheckpointsTest {
         assertThat(failures).hasSize(1);
         assertThat(checkpoints.latest()).isEmpty();
         assertThat(durable).isZero();
+    }
+
+    @Test
+    void inspection_finds_the_youngest_intact_checkpoint_and_changes_nothing() throws IOException {
+        assertThat(DataDirectory.hasShard(node.disk(), 0)).isFalse();
+        var shard = DataDirectory.shard(node.disk(), 0);
+        assertThat(Checkpoints.latestIn(shard)).isEmpty();
+        var checkpoints = open();
+        for (int position : List.of(10, 20)) {
+            assertThat(save(checkpoints, position)).isTrue();
+            settle();
+        }
+        assertThat(DataDirectory.hasShard(node.disk(), 0)).isTrue();
+        assertThat(Checkpoints.latestIn(shard).orElseThrow().toArray(ValueLayout.JAVA_BYTE))
+                .hasSize(1020)
+                .containsOnly(20);
+
+        directory().rot(directory().names().getLast(), 500, 1);
+        assertThat(Checkpoints.latestIn(shard).orElseThrow().toArray(ValueLayout.JAVA_BYTE))
+                .hasSize(1010)
+                .containsOnly(10);
+        assertThat(directory().names()).hasSize(2);
     }
 }

@@ -228,4 +228,14 @@ final class KeyIndexTest {
         }
         assertThat(failures).isEmpty();
     }
+
+    @Test
+    void without_kept_messages_a_search_ends_at_the_start_of_the_log() throws IOException {
+        var keys = open();
+        feed(keys, 57);
+        keys.deleteBelow(4_000);
+        var search = keys.search("topic#0", 100, 0, Long.MAX_VALUE, 0);
+        for (int step = 0; search.goOn(); step++) assertThat(step).isLessThan(10);
+        assertThat(search.found()).extracting(KeyIndex.Hit::record).containsExactly(5600L, 4900L, 4200L);
+    }
 }

@@ -267,4 +267,47 @@ final class MergedRunsTest {
         assertThat(sizes).hasSizeLessThan(250);
         assertThat(written).isLessThan(4 * 32_768 * run);
     }
+
+    /// All of this happens in one task, before the first step of either merge runs.
+    @Test
+    void a_merge_that_is_aborted_before_its_first_step_does_not_disturb_the_next() throws IOException {
+        var keys = keys();
+        KeyIndexTest.feed(keys, 300);
+        assertThat(files("keys").names()).contains("merging");
+        keys.truncateAfter(29_900);
+        KeyIndexTest.feed(keys, 330);
+        settle();
+
+        assertThat(node.meter().count(StorageMetric.INDEX_RUNS_MERGED)).isPositive();
+        KeyIndexTest.assertHolds(keys, 330);
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void a_failed_fsync_of_a_merged_run_is_reported_and_the_old_runs_stay() throws IOException {
+        var keys = keys();
+        node.disk().faults().failFsyncs(name -> name.endsWith("merging"), 1);
+        KeyIndexTest.feed(keys, 300);
+        keys.flush();
+        settle();
+        assertThat(failures).hasSize(1);
+        assertThat(node.meter().count(StorageMetric.INDEX_RUNS_MERGED)).isZero();
+
+        node.cutPower();
+        node.start();
+        KeyIndexTest.assertHolds(keys(), 300);
+    }
+
+    /// A merge reads its runs twice, and an entry may rot in between.
+    @Test
+    void a_region_that_gets_more_or_fewer_entries_than_were_counted_fails_the_merge() throws IOException {
+        var out = new RunWriter(files("keys").create("merging", 0), 0);
+        var regions = KeyRegion.of(new int[] {0, 1}, 1, out, KeyRegion.MIN_PIECE_BYTES);
+
+        assertThatThrownBy(() -> regions.getFirst().add(new long[KeyEntries.WORDS], 0))
+                .isInstanceOf(IOException.class);
+        assertThatThrownBy(regions.getLast()::end)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("changed");
+    }
 }

@@ -211,4 +211,18 @@ final class TimerIndexTest {
         feed(again, log, log.size());
         assertHolds(again, log, log.size());
     }
+
+    @Test
+    void a_scan_below_a_position_includes_timers_that_are_only_in_memory() throws IOException {
+        var log = log(5, 90);
+        var index = open(new IndexConfig(1_000, 1 << 20));
+        feed(index, log, 90);
+        var found = new TreeSet<TimerKey>();
+        for (var scan = index.below(8_000); !scan.isOver(); ) found.addAll(scan.next(3));
+        assertThat(found)
+                .isNotEmpty()
+                .containsExactlyElementsOf(pending(log, 90).stream()
+                        .filter(key -> key.position() < 8_000)
+                        .toList());
+    }
 }

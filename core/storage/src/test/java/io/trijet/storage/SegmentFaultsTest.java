@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.environment.Disk;
+import io.trijet.storage.record.RecordLayout;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Faults of single segment files, outside the path of an append.
+final class SegmentFaultsTest {
+    private final LogFixture fixture = new LogFixture(1);
+
+    private CommitLog filled() throws IOException {
+        var log = fixture.format();
+        fixture.appendAll(log, 1, 0, 60);
+        fixture.persist(log);
+        return log;
+    }
+
+    @Test
+    void a_record_that_retention_deleted_cannot_be_read_and_is_no_damage() throws IOException {
+        var log = filled();
+        fixture.on(() -> {
+            log.deleteBelow(LogFixture.SEGMENT_BYTES);
+            assertThat(log.holds(0)).isFalse();
+            assertThatThrownBy(() -> log.read(0, RecordLayout.HEADER_BYTES, 1).close())
+                    .hasMessageContaining("the log begins after it");
+            assertThat(log.damagedRanges()).isEmpty();
+        });
+    }
+
+    @Test
+    void a_failed_fsync_of_a_preallocated_segment_is_reported_although_it_has_no_data() throws IOException {
+        var log = fixture.format();
+        fixture.root().faults().failFsyncs(name -> name.endsWith(Segment.name(LogFixture.SEGMENT_BYTES)), 1);
+        // The first segment becomes exactly full.
+        for (int i = 0; i < 2; i++) {
+            fixture.on(() ->
+                    LogFixture.append(log, 1, "x".repeat(LogFixture.SEGMENT_BYTES / 2 - RecordLayout.HEADER_BYTES)));
+            fixture.persist(log);
+        }
+        assertThat(log.end()).isEqualTo(LogFixture.SEGMENT_BYTES);
+        assertThat(fixture.failures).hasSize(1);
+    }
+
+    @Test
+    void the_fsync_of_a_segment_that_cannot_be_opened_fails() {
+        var segment =
+                new Segment(0, LogFixture.SEGMENT_BYTES, _ -> fixture.segments().open("missing"), 0);
+        segment.fsync(100, fixture.lane(), Disk.Fsynced.then(() -> fixture.persisted.add(100L), fixture.failures::add));
+        fixture.settle();
+        assertThat(fixture.persisted).isEmpty();
+        assertThat(fixture.failures).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_read_error_at_startup_that_does_not_recur_loses_nothing(int failedReads) throws IOException {
+        var last = filled().lastPoint();
+        fixture.kill();
+        var youngest = Segment.name(last.position() / LogFixture.SEGMENT_BYTES * LogFixture.SEGMENT_BYTES);
+        fixture.root().faults().failReads(name -> name.endsWith(youngest), failedReads);
+
+        var log = fixture.open(LogFixture.TINY, DamagePolicy.REPAIR);
+        assertThat(log.lastPoint()).isEqualTo(last);
+        assertThat(LogFixture.texts(log)).isEqualTo(LogFixture.texts(0, 60));
+    }
+}
