@@ -58,7 +58,11 @@ final class RunMerger {
         orLater(() -> {
             if (!files.hasRoom(old.stream().mapToLong(RunFile::fileBytes).sum())) return;
             draft = files.draft(old, old.getLast().to(), index.merged(old));
-            context.lane().post(this::step);
+            long of = attempt;
+            // A posted task cannot be cancelled, and another merge may have begun by the time it runs.
+            context.lane().post(() -> {
+                if (of == attempt) step();
+            });
         });
     }
 
