@@ -117,18 +117,24 @@ final class Recovery {
             throw new IOException("the durable mark " + mark.point() + " is below the log's start " + history.base());
         try (var files = files()) {
             for (long at = files.segmentStart(start); at < end; at += config.segmentBytes())
-                if (!files.exists(at)) return scanForDamage(history.base());
+                if (!files.exists(at)) return scanWholeLog();
             if (start == end) return Optional.empty();
             long youngest = Math.min(notes.suspect().orElse(end - 1), end - 1);
             long from = config.verifyAll() ? start : Math.max(start, files.segmentStart(youngest));
-            if (from == start) return scanForDamage(history.base());
+            if (from == start) return scanWholeLog();
             var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
-            if (files.available(from) < header.byteSize()) return scanForDamage(history.base());
+            if (files.available(from) < header.byteSize()) return scanWholeLog();
             files.readWhatIsThere(from, header);
             var found = scanForDamage(new LogPoint(history.termBefore(from), from, RecordLayout.previous(header, 0)));
             // Only the record chain from the log's start shows exactly where the intact part ends.
-            return found.isPresent() ? scanForDamage(history.base()).or(() -> found) : found;
+            return found.isPresent() ? scanWholeLog() : found;
         }
+    }
+
+    /// A fault counts only if it recurs, because truncating for a transient read error would drop intact records.
+    private Optional<Found> scanWholeLog() throws IOException {
+        var found = scanForDamage(history.base());
+        return found.isPresent() ? scanForDamage(found.get().good()) : found;
     }
 
     private Optional<Found> scanForDamage(LogPoint from) throws IOException {

@@ -59,7 +59,7 @@ final class SegmentFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void a_read_error_at_startup_that_does_not_recur_loses_nothing(int failedReads) throws IOException {
         var last = filled().lastPoint();
         fixture.kill();
@@ -69,5 +69,17 @@ final class SegmentFaultsTest {
         var log = fixture.open(LogFixture.TINY, DamagePolicy.REPAIR);
         assertThat(log.lastPoint()).isEqualTo(last);
         assertThat(LogFixture.texts(log)).isEqualTo(LogFixture.texts(0, 60));
+    }
+
+    @Test
+    void a_log_of_one_segment_is_not_truncated_for_a_read_error_that_does_not_recur() throws IOException {
+        var log = fixture.format();
+        fixture.appendAll(log, 1, 0, 5);
+        fixture.persist(log);
+        fixture.kill();
+        fixture.root().faults().failReads(name -> name.endsWith(Segment.name(0)), 2);
+
+        assertThat(LogFixture.texts(fixture.open(LogFixture.TINY, DamagePolicy.REPAIR)))
+                .isEqualTo(LogFixture.texts(0, 5));
     }
 }
