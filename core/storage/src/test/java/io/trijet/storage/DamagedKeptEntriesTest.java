@@ -23,7 +23,7 @@ final class DamagedKeptEntriesTest {
     DamagedKeptEntriesTest() throws IOException {}
 
     private static KeptFixture replica(int segmentsPerFile) throws IOException {
-        var replica = new KeptFixture(1, 16L * LogFixture.SEGMENT_BYTES);
+        var replica = new KeptFixture(1, 4L * LogFixture.SEGMENT_BYTES);
         replica.write(200);
         for (int segments = segmentsPerFile; segments <= SEGMENTS; segments += segmentsPerFile)
             replica.deleteSegments(segments);

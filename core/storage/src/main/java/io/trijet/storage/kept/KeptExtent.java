@@ -152,4 +152,10 @@ final class KeptExtent {
     void cutBelow(long position, Consumer<IOException> damaged) {
         firstOffset = boundary(position, damaged).low;
     }
+
+    /// Forgets the offsets that an extent in another range of the log has, and those beyond it.
+    void yieldTo(KeptExtent other) {
+        if (other.file.from() < file.from()) firstOffset = Math.clamp(other.end, firstOffset, end);
+        else end = Math.clamp(other.firstOffset, firstOffset, end);
+    }
 }

@@ -24,9 +24,15 @@ final class KeptQueues implements OlderMessages {
         for (var extent : file.extents()) {
             if (extent.firstOffset() == extent.end()) continue;
             var all = extents.computeIfAbsent(extent.queue(), _ -> new ArrayList<>());
+            if (!file.isCut()) resolveOverlaps(all, extent);
             all.removeIf(other -> other.firstOffset() == other.end());
             all.add(extentOf(all, extent.firstOffset()) + 1, extent);
         }
+    }
+
+    /// A file that was cut among damaged entries still claims all of them. Lookups need extents that do not overlap.
+    private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
+        for (var other : all) if (other.file().isCut() && kept.damage().has(other.file())) other.yieldTo(exact);
     }
 
     void remove(KeptFile file) {
