@@ -39,6 +39,7 @@ final class ArchiveBlockCache {
     private static final Tunable MAX_BLOCKS = new Tunable("ArchiveBlockCache.MAX_BLOCKS", 256, 16);
     private static final Tunable MAX_UNDER_WAY = new Tunable("ArchiveBlockCache.MAX_UNDER_WAY", 8, 1);
     private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final String NO_SPACE = "not enough disk space to cache it";
 
     private final StorageContext context;
     private final ObjectStorage archive;
@@ -52,6 +53,8 @@ final class ArchiveBlockCache {
     private final ArrayDeque<Integer> free = new ArrayDeque<>();
 
     private int placeCount;
+    /// True if a full disk kept the file from growing when it last needed to.
+    private boolean isDiskFull;
     private final Set<Block> underWay = new HashSet<>();
     /// Objects of which something is wanted that is not being fetched, because so much else is.
     private final Set<String> putOff = new HashSet<>();
@@ -98,11 +101,17 @@ final class ArchiveBlockCache {
     Optional<MemorySegment> read(Wanted wanted) throws IOException {
         long first = wanted.position / blockBytes;
         long last = (wanted.position + wanted.bytes - 1) / blockBytes;
+        // Blocks beyond the capacity would evict the wanted ones, which would be fetched again without end.
+        long capacity = isDiskFull && !log.hasSpare(blockBytes) ? placeCount : context.tuned(MAX_BLOCKS);
+        if (last - first >= capacity) {
+            if (rejection(wanted.object).isEmpty()) reject(wanted.object, NO_SPACE);
+            return Optional.empty();
+        }
         boolean isHere = true;
         for (long number = first; number <= last; number++) isHere &= fetch(wanted, number);
-        for (long number = last + 1;
-                number <= last + context.tuned(AHEAD) && number * blockBytes < wanted.end;
-                number++) fetch(wanted, number);
+        long lastAhead = Math.min(last + context.tuned(AHEAD), first + capacity - 1);
+        for (long number = last + 1; number <= lastAhead && number * blockBytes < wanted.end; number++)
+            fetch(wanted, number);
         return isHere ? Optional.of(copy(wanted)) : Optional.empty();
     }
 
@@ -164,7 +173,7 @@ final class ArchiveBlockCache {
         try {
             int place = place();
             if (place < 0) {
-                reject(block.object, "not enough disk space to cache it");
+                reject(block.object, NO_SPACE);
                 return;
             }
             var target = file;
@@ -182,8 +191,10 @@ final class ArchiveBlockCache {
     /// Room for one block; -1 if there is none.
     private int place() throws IOException {
         if (!free.isEmpty()) return free.removeFirst();
-        boolean mayGrow = placeCount < context.tuned(MAX_BLOCKS) && log.hasSpare(blockBytes);
-        if (mayGrow) return placeCount++;
+        if (placeCount < context.tuned(MAX_BLOCKS)) {
+            isDiskFull = !log.hasSpare(blockBytes);
+            if (!isDiskFull) return placeCount++;
+        }
         var oldest = places.entrySet().iterator();
         if (!oldest.hasNext()) return -1;
         int place = oldest.next().getValue();
