@@ -79,8 +79,6 @@ public interface Disk {
         /// Asynchronous form of `fsync()`: `fsynced` runs on `lane`. Calls complete in order.
         void fsync(Lane lane, Fsynced fsynced);
 
-        void truncate(long size) throws IOException;
-
         /// Releases page cache: the bytes in `[position, position + window.byteSize())` were fsynced and are
         /// unlikely to be read soon. `window` is the part of `map`'s result for that range.
         void releaseCache(long position, MemorySegment window) throws IOException;

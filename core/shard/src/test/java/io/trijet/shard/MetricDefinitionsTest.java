@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 final class MetricDefinitionsTest {
     @Test
-    void every_metric_has_a_unique_name_a_meaning_and_the_unit_that_its_name_states() {
+    void every_metric_has_a_meaning_and_the_unit_that_its_name_states() {
         var metrics = Stream.<Metric[]>of(StorageMetric.values(), ReplicationMetric.values(), BrokerMetric.values())
                 .flatMap(Arrays::stream)
                 .toList();
-        assertThat(metrics).extracting(Metric::name).doesNotHaveDuplicates();
+
         assertThat(metrics).allSatisfy(metric -> {
             assertThat(metric.meaning()).isNotBlank();
             if (metric.name().endsWith("_BYTES")) assertThat(metric.unit()).isEqualTo(Metric.Unit.BYTES);

@@ -316,8 +316,8 @@ final class KeptRepairTest {
     }
 
     @Test
-    void the_log_is_not_deleted_if_the_disk_loses_the_writes_of_its_copy() throws IOException {
-        test.fixture.root().faults().loseWrites(name -> name.contains("kept/"), Integer.MAX_VALUE);
+    void the_log_is_not_deleted_if_the_disk_misplaces_the_writes_of_its_copy() throws IOException {
+        test.fixture.root().faults().misdirectWrites(Integer.MAX_VALUE, 8);
         test.deleteSegments(SEGMENTS + 2);
 
         assertThat(test.fixture.failures).singleElement().asString().contains("differs from what was written");

@@ -80,7 +80,8 @@ final class LogInspectionTest {
         fixture.shard()
                 .replace(
                         DurableMark.NAME,
-                        MemorySegment.ofArray(new byte[fixture.shard().bytes(DurableMark.NAME).length]));
+                        MemorySegment.ofArray(new byte[fixture.shard().bytes(DurableMark.NAME).length])
+                                .fill((byte) 7));
         assertThatThrownBy(() -> LogInspection.walk(fixture.shard(), LogFixture.SEGMENT_BYTES, (_, _) -> {}))
                 .hasMessageContaining("both slots");
     }

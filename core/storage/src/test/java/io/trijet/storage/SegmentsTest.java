@@ -8,7 +8,13 @@ import io.trijet.world.SimulatedDisk;
 import io.trijet.world.World;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Limit for the open files of a long log.
 final class SegmentsTest {
@@ -31,5 +37,38 @@ final class SegmentsTest {
         assertThat(written.hold()).isSameAs(writtenFile);
         assertThat(full.hold()).isNotSameAs(fullFile);
         full.read(0, MemorySegment.ofArray(new byte[8]));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void lookups_and_files_follow_a_sorted_map_while_both_ends_move(int seed) throws IOException {
+        var random = new Random(seed);
+        var disk = new SimulatedDisk(new World(seed));
+        var segments = new Segments(disk, BYTES, _ -> seed);
+        var model = new TreeMap<Long, Segment>();
+        for (int step = 0; step < 100; step++) {
+            long end = model.isEmpty() ? 20L * BYTES : model.lastKey() + BYTES;
+            long position = end - (long) random.nextInt(12) * BYTES + random.nextInt(-1, 2);
+            switch (random.nextInt(12)) {
+                case 0 -> {
+                    segments.deleteBelow(position);
+                    model.headMap(position - BYTES, true).clear();
+                }
+                case 1 -> {
+                    segments.deleteFrom(position);
+                    model.tailMap(position).clear();
+                }
+                default -> {
+                    var segment = segments.create(end);
+                    segment.fsynced(segment.end());
+                    model.put(end, segment);
+                }
+            }
+            var found = segments.at(position);
+            assertThat(found).isEqualTo(Optional.ofNullable(model.get(position / BYTES * BYTES)));
+            if (found.isPresent()) found.get().read(position, MemorySegment.ofArray(new byte[1]));
+            assertThat(disk.names().stream().map(Long::valueOf).toList()).isEqualTo(List.copyOf(model.keySet()));
+            assertThat(disk.openPaths()).hasSizeLessThanOrEqualTo(seed);
+        }
     }
 }

@@ -74,11 +74,6 @@ final class RealFile implements DiskFile, FsyncThread.Syncable {
     }
 
     @Override
-    public void truncate(long size) throws IOException {
-        channel.truncate(size);
-    }
-
-    @Override
     public void releaseCache(long position, MemorySegment window) {
         PageCache.drop(path, position, window);
     }

@@ -12,12 +12,15 @@ import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What passes between the event loops of one node.
@@ -124,5 +127,19 @@ final class SeveralLoopsTest {
 
     private static void deliver(ChannelReceivers receivers, int bytes) {
         receivers.deliver(new NodeId("n1"), new MemberFrame.Received("b", MemorySegment.ofArray(new byte[bytes])));
+    }
+
+    @Test
+    @Tag("long")
+    void a_loop_that_waits_is_reported_as_hung_until_it_runs_again() {
+        var reaction = new BlockedLoopDetector.Reaction(() -> {}, () -> {});
+        try (var detector = BlockedLoopDetector.start(loops, clock, PATIENCE, PATIENCE, reaction)) {
+            b.post(gate::acquireUninterruptibly);
+            var hang = Awaitility.await().atMost(PATIENCE).until(detector::hang, Optional::isPresent);
+            assertThat(hang.orElseThrow()).contains("event loop has not run");
+
+            gate.release();
+            Awaitility.await().atMost(PATIENCE).until(detector::hang, Optional::isEmpty);
+        }
     }
 }

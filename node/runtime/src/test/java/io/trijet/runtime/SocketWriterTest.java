@@ -13,6 +13,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -60,5 +61,18 @@ final class SocketWriterTest {
             part.release();
         }
         return bytes.toByteArray();
+    }
+
+    @Test
+    void a_task_that_fails_within_a_frame_closes_the_connection() throws Exception {
+        var writer = new SocketWriter(channel, new EventLoopPass(loop, new SystemClock()), loop);
+        writer.onLoop(() -> {
+            writer.add(MemorySegment.ofArray(new byte[3]));
+            throw new IllegalStateException("the rest of the frame cannot be read");
+        });
+        loop.submit(writer::writeAll).get();
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(written()).isEmpty();
     }
 }

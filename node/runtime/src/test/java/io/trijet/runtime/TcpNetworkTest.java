@@ -551,4 +551,33 @@ class TcpNetworkTest {
         assertThat(new MemberAddresses("c1", N0, address(N0), members, Optional.empty()).secret())
                 .isEmpty();
     }
+
+    @Test
+    void a_muted_member_drops_its_messages_but_stays_connected_and_receives() throws Exception {
+        var first = new Member(N0, "secret");
+        var second = new Member(N1, "secret");
+        assertThat(first.next()).isEqualTo("connected n1");
+        assertThat(second.next()).isEqualTo("connected n0");
+
+        first.network.mute(true);
+        first.send(N1, "dropped", "");
+        second.send(N0, "received", "");
+        assertThat(first.next()).isEqualTo("n1: received");
+        first.network.mute(false);
+        first.send(N1, "sent", "");
+
+        assertThat(second.next()).isEqualTo("n0: sent");
+        assertThat(first.count(ServerMetric.MEMBER_MESSAGES_DROPPED)).isOne();
+    }
+
+    @Test
+    void a_node_beyond_loopback_may_join_only_a_cluster_with_a_secret() {
+        var joining = new NodeId("n2");
+        var remote = new Address("192.0.2.1", 10912);
+        var unprotected = new MemberAddresses("c1", N0, address(N0), members, Optional.empty());
+        unprotected.check(joining, address(N1));
+        assertThatThrownBy(() -> unprotected.check(joining, remote)).hasMessageContainingAll("n2", "set secret-file");
+        new MemberAddresses("c1", N0, address(N0), members, Optional.of(new ClusterSecret(new byte[32])))
+                .check(joining, remote);
+    }
 }

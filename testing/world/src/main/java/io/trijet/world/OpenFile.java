@@ -105,13 +105,6 @@ final class OpenFile implements DiskFile {
     }
 
     @Override
-    public void truncate(long size) throws IOException {
-        check();
-        if (medium.change(path, 0)) throw medium.die("truncate " + path);
-        file.resize(size);
-    }
-
-    @Override
     public void releaseCache(long position, MemorySegment window) throws IOException {
         check();
         file.evictClean(position, window.byteSize());

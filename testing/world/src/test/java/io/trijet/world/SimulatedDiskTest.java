@@ -267,7 +267,7 @@ final class SimulatedDiskTest {
     void a_truncated_end_is_zero_when_the_file_grows_again() throws IOException {
         var file = disk.create("f", 0);
         file.write(0, bytes(3 * SECTOR, 1));
-        file.truncate(10);
+        disk.shorten("f", 10);
         file.write(2 * SECTOR, bytes(1, 2));
         file.fsync();
         disk.fsyncNames();

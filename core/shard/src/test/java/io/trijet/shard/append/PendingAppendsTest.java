@@ -4,6 +4,7 @@ package io.trijet.shard.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Tuning;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -81,23 +82,34 @@ class PendingAppendsTest {
         assertThat(waiting.count()).isOne();
     }
 
-    @Test
-    void the_ring_keeps_order_over_growing_and_wrapping() {
-        var random = new Random(7);
-        long end = 0;
-        long safe = 0;
-        for (int i = 0; i < 20_000; i++) {
-            if (random.nextInt(3) > 0 && waiting.count() < 5_000) {
-                add(++end, 0);
+    /// The ring starts with `seed` slots, and alternately fills and drains.
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void the_ring_reports_what_a_queue_does_while_it_grows_and_wraps(int seed) {
+        record Append(long end, int size) {}
+        var random = new Random(seed);
+        var ring = new PendingAppends(10_000, 1_000_000, _ -> seed);
+        var model = new ArrayDeque<Append>();
+        for (int step = 0; step < 600; step++) {
+            var expected = new ArrayList<String>();
+            if (model.isEmpty() || random.nextInt(10) < (step % 200 < 130 ? 9 : 2)) {
+                var append = new Append(step, random.nextInt(100));
+                model.add(append);
+                ring.add(append.end, 10 * append.end, append.size, outcome -> reported.add(append.end + " " + outcome));
             } else {
-                safe = Math.min(end, safe + random.nextInt(5));
-                waiting.safe(safe, _ -> {});
+                long until = model.getFirst().end + random.nextInt(-1, 5);
+                var outcome = random.nextBoolean() ? AppendOutcome.SAFE : AppendOutcome.FLUSH_TIMEOUT;
+                if (outcome == AppendOutcome.SAFE) ring.safe(until, _ -> {});
+                else ring.expire(10 * until, _ -> outcome);
+                while (!model.isEmpty() && model.getFirst().end <= until)
+                    expected.add(model.remove().end + " " + outcome);
             }
+            assertThat(reported).isEqualTo(expected);
+            reported.clear();
+            assertThat(ring.count()).isEqualTo(model.size());
+            assertThat(ring.bytes())
+                    .isEqualTo(model.stream().mapToLong(Append::size).sum());
         }
-        waiting.safe(end, _ -> {});
-
-        assertThat(reported).hasSize((int) end);
-        for (int i = 0; i < reported.size(); i++) assertThat(reported.get(i)).isEqualTo((i + 1) + " SAFE");
     }
 
     @ParameterizedTest

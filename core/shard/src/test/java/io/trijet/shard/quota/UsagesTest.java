@@ -9,7 +9,11 @@ import io.trijet.environment.Tuning;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
+import java.util.HashMap;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UsagesTest {
     private static final long SECOND = RateLimit.SECOND;
@@ -67,5 +71,31 @@ class UsagesTest {
         assertThat(budget.usedBytes(MemoryShare.STATISTICS))
                 .as("the shared entry and the new one")
                 .isBetween(1L, 1_200L);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void sweeps_evict_only_idle_entities_and_release_their_memory(int seed) {
+        var random = new Random(seed);
+        var budget = MemoryBudget.standard();
+        var usages = new Usages(1_000, budget, 0, _ -> seed);
+        var model = new HashMap<Integer, Usage>();
+        int evictedCount = 0;
+        long now = 0;
+        usages.of(client(10), 0, now);
+        long entryBytes = budget.usedBytes(MemoryShare.STATISTICS);
+        for (int step = 0; step < 400; step++) {
+            now += random.nextLong(random.nextInt(50) == 0 ? 20 * SECOND : SECOND / 4);
+            int number = random.nextInt(10, 100);
+            var usage = usages.of(client(number), 0, now);
+            var before = model.put(number, usage);
+            if (before != null && !before.equals(usage)) {
+                assertThat(before.isIdle(now)).isTrue();
+                evictedCount++;
+            }
+            use(usage, now);
+            assertThat(budget.usedBytes(MemoryShare.STATISTICS)).isEqualTo(usages.count() * entryBytes);
+        }
+        assertThat(evictedCount).isPositive();
     }
 }

@@ -7,8 +7,12 @@ import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StateHistoryTest {
     private final StateHistory history = new StateHistory(Tuning.STANDARD);
@@ -80,5 +84,42 @@ class StateHistoryTest {
 
         assertThat(topicsOf(history.latest())).containsExactly("B");
         assertThat(history.end()).isEqualTo(50);
+    }
+
+    /// The record at index `i` of the log ends at `i + 1`, and adds one topic or one offset.
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void both_states_have_exactly_their_records_whichever_versions_were_skipped(int seed) {
+        var random = new Random(seed);
+        var small = new StateHistory(_ -> 1 + (seed - 1) * 2_000);
+        var log = new ArrayList<StateChange>();
+        int safe = 0;
+        for (int step = 0; step < 200; step++) {
+            switch (random.nextInt(15)) {
+                case 0 -> {
+                    small.rewind();
+                    log.subList(safe, log.size()).clear();
+                }
+                case 1, 2 -> {
+                    int next = random.nextInt(safe, log.size() + 1);
+                    small.safe(next);
+                    assertThat(topicsOf(small.safe())).hasSize(topicCount(log.subList(0, next)));
+                    for (; safe < next; safe++)
+                        small.passed(safe + 1L, MemorySegment.ofArray(StateChangeCodec.encode(log.get(safe))));
+                }
+                default -> {
+                    log.add(random.nextInt(5) == 0 ? topic("T" + step) : commit(step));
+                    small.apply(log.size(), log.getLast(), 50);
+                }
+            }
+            assertThat(small.end()).isEqualTo(safe);
+            assertThat(small.safe().offsetCount()).isEqualTo(safe - topicCount(log.subList(0, safe)));
+            assertThat(small.latest().offsetCount()).isEqualTo(log.size() - topicCount(log));
+        }
+    }
+
+    private static int topicCount(List<StateChange> changes) {
+        return (int)
+                changes.stream().filter(StateChange.TopicsPut.class::isInstance).count();
     }
 }

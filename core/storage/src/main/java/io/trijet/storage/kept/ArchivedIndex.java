@@ -148,8 +148,7 @@ final class ArchivedIndex {
     /// Whatever happened meanwhile, the file is there now.
     private void named(String name) throws IOException {
         isOver = true;
-        outcome.copied(KeptFile.open(kept.disk(), name, kept.tuning())
-                .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written")));
+        outcome.copied(kept.openWritten(name));
     }
 
     private void fail(String why) {

@@ -339,8 +339,7 @@ public final class KeptExchange {
     }
 
     private void add(String name, long from, Optional<String> fault) throws IOException {
-        var file = KeptFile.open(kept.disk(), name, kept.tuning())
-                .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
+        var file = kept.openWritten(name);
         kept.add(file, Math.min(from, file.from()));
         fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why));
         takenTo = file.to();

@@ -168,6 +168,12 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return String.format("%020d", nextSequence++);
     }
 
+    /// Opens a file that this process has just written. Damage in it means that the disk has failed.
+    KeptFile openWritten(String name) throws IOException {
+        return KeptFile.open(disk, name, tuning())
+                .orElseThrow(() -> new IOException(DIRECTORY + "/" + name + " differs from what was written"));
+    }
+
     List<KeptFile> files() {
         return files;
     }

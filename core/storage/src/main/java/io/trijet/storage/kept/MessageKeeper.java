@@ -324,8 +324,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void named(KeptCopy copy, String name, Runnable whenDone) throws IOException {
-        var file = KeptFile.open(kept.disk(), name, kept.tuning())
-                .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
+        var file = kept.openWritten(name);
         kept.add(file);
         queues.olderChanged(file.topics());
         isFullReported = false;

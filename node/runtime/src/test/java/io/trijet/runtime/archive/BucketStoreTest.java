@@ -140,4 +140,13 @@ final class BucketStoreTest {
             assertThat(store.get("1", 0, 2)).hasSize(2);
         }
     }
+
+    @Test
+    void an_upload_returns_the_size_that_the_storage_reports() throws Exception {
+        try (var storage = new MockAws(false);
+                var store = Loopback.open(bucket(storage.endpoint("127.0.0.1"), Addressing.AUTO, List.of()))) {
+            storage.store(1);
+            assertThat(store.put("1", new Zeros(1_100_000))).isEqualTo(1_099_999);
+        }
+    }
 }

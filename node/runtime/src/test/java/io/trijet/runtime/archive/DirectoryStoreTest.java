@@ -5,11 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.NodeId;
+import io.trijet.environment.ObjectStorage;
 import io.trijet.environment.ObjectStorage.Content;
+import io.trijet.world.SimulatedNetwork;
+import io.trijet.world.SimulatedNode;
+import io.trijet.world.World;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,5 +90,30 @@ final class DirectoryStoreTest {
         try (var store = new DirectoryStore(directory)) {
             assertThatThrownBy(() -> store.get("../secret", 0, 1)).hasMessageContaining("invalid object name");
         }
+    }
+
+    @Test
+    void a_call_after_the_archive_was_closed_fails_on_its_lane() {
+        var world = new World(1);
+        var node = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("n0"));
+        node.start();
+        var archive = Archive.open(new ArchiveSettings.Directory(directory), node.meter());
+        archive.close();
+        var answers = new ArrayList<String>();
+        archive.delete("1", node.lane("a"), new ObjectStorage.Answer<>() {
+            @Override
+            public void came(String name) {
+                answers.add(name);
+            }
+
+            @Override
+            public void failed(IOException why) {
+                answers.add(why.toString());
+            }
+        });
+        assertThat(answers).isEmpty();
+
+        world.runFor(1_000_000);
+        assertThat(answers).singleElement().asString().contains("shutting down");
     }
 }

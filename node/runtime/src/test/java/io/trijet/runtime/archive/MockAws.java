@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// A server on loopback that records requests, and answers them as S3 or STS would.
 final class MockAws implements AutoCloseable {
@@ -73,6 +74,17 @@ final class MockAws implements AutoCloseable {
             var bytes = body.getBytes(UTF_8);
             exchange.sendResponseHeaders(status, bytes.length);
             exchange.getResponseBody().write(bytes);
+        };
+    }
+
+    /// Accepts uploads, and reports the size of the last one less `lostBytes`.
+    void store(int lostBytes) {
+        var size = new AtomicInteger();
+        handler = exchange -> {
+            if (exchange.getRequestMethod().equals("PUT"))
+                size.set(exchange.getRequestBody().readAllBytes().length);
+            else exchange.getResponseHeaders().set("Content-Length", Integer.toString(size.get() - lostBytes));
+            exchange.sendResponseHeaders(200, -1);
         };
     }
 

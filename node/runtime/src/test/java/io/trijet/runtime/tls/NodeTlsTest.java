@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.trijet.api.PrivateKeyFile;
 import io.trijet.runtime.metrics.CountingMeter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.crypto.Cipher;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,5 +105,27 @@ final class NodeTlsTest {
                         new TlsSettings.Asked(ClientAuth.NONE, ClientAuth.NONE, ClientAuth.REQUIRE),
                         Optional.of(untrusting)))
                 .hasMessageContaining("tls-trust");
+    }
+
+    @Test
+    @SuppressWarnings("InsecureCryptoUsage") // A format that OpenSSL writes.
+    void a_password_file_is_utf8_and_its_line_break_is_ignored() throws Exception {
+        var files = copyOf(TestCertificates.NODE);
+        var key = PrivateKeyFile.read(files.key(), Optional.empty());
+        var algorithm = "PBEWithSHA1AndDESede";
+        var cipher = Cipher.getInstance(algorithm);
+        cipher.init(
+                Cipher.ENCRYPT_MODE,
+                SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec("größe".toCharArray())));
+        var encrypted = new EncryptedPrivateKeyInfo(cipher.getParameters(), cipher.doFinal(key.getEncoded()));
+        Files.writeString(
+                files.key(),
+                "-----BEGIN ENCRYPTED PRIVATE KEY-----\n"
+                        + Base64.getMimeEncoder().encodeToString(encrypted.getEncoded())
+                        + "\n-----END ENCRYPTED PRIVATE KEY-----\n");
+        var password = Files.writeString(directory.resolve("password"), "größe\r\n");
+
+        var read = new CertificateFiles(files.certificate(), files.key(), Optional.of(password), files.trust()).read();
+        assertThat(read.key()).isEqualTo(key);
     }
 }
