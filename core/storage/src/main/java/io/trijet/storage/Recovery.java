@@ -117,24 +117,18 @@ final class Recovery {
             throw new IOException("the durable mark " + mark.point() + " is below the log's start " + history.base());
         try (var files = files()) {
             for (long at = files.segmentStart(start); at < end; at += config.segmentBytes())
-                if (!files.exists(at)) return scanWholeLog();
+                if (!files.exists(at)) return scanForDamage(history.base());
             if (start == end) return Optional.empty();
             long youngest = Math.min(notes.suspect().orElse(end - 1), end - 1);
             long from = config.verifyAll() ? start : Math.max(start, files.segmentStart(youngest));
-            if (from == start) return scanWholeLog();
+            if (from == start) return scanForDamage(history.base());
             var header = MemorySegment.ofArray(new byte[RecordLayout.HEADER_BYTES]);
-            if (files.available(from) < header.byteSize()) return scanWholeLog();
+            if (files.available(from) < header.byteSize()) return scanForDamage(history.base());
             files.readWhatIsThere(from, header);
             var found = scanForDamage(new LogPoint(history.termBefore(from), from, RecordLayout.previous(header, 0)));
             // Only the record chain from the log's start shows exactly where the intact part ends.
-            return found.isPresent() ? scanWholeLog() : found;
+            return found.isPresent() ? scanForDamage(history.base()) : found;
         }
-    }
-
-    /// A fault counts only if it recurs, because truncating for a transient read error would drop intact records.
-    private Optional<Found> scanWholeLog() throws IOException {
-        var found = scanForDamage(history.base());
-        return found.isPresent() ? scanForDamage(found.get().good()) : found;
     }
 
     private Optional<Found> scanForDamage(LogPoint from) throws IOException {
@@ -142,7 +136,7 @@ final class Recovery {
         try (var scan = new RecordScan(files(), from, context.tuning())) {
             while (scan.point().position() < until.position()) {
                 var before = scan.point();
-                var fault = scan.step();
+                var fault = advance(scan);
                 if (fault.isPresent()) return Optional.of(new Found(before, fault.get()));
                 if (scan.point().position() > until.position())
                     return Optional.of(new Found(before, "it crosses the durable mark " + until));
@@ -215,9 +209,14 @@ final class Recovery {
 
     private LogPoint walkAboveTheMark() throws IOException {
         try (var scan = new RecordScan(files(), mark.point(), context.tuning())) {
-            while (scan.step().isEmpty()) history.note(scan.point().term(), scan.recordPosition());
+            while (advance(scan).isEmpty()) history.note(scan.point().term(), scan.recordPosition());
             return scan.point();
         }
+    }
+
+    /// Steps over one record. A fault counts only if it recurs, so that a transient read error truncates nothing.
+    private static Optional<String> advance(RecordScan scan) throws IOException {
+        return scan.step().isEmpty() ? Optional.empty() : scan.step();
     }
 
     /// The mark lags, so a damaged tail may have been acknowledged. A member that forgot it could elect a leader that

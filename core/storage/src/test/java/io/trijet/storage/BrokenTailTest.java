@@ -164,4 +164,13 @@ final class BrokenTailTest {
         }
         assertThat(torn).isPositive();
     }
+
+    @Test
+    void a_read_error_that_does_not_recur_cuts_nothing() throws IOException {
+        var log = sample.open(
+                sample.ends.getLast() - 1,
+                (segments, name, _) -> segments.faults().failReads(path -> path.endsWith(name), 2),
+                DamagePolicy.REFUSE);
+        assertThat(log.end()).isEqualTo(sample.ends.getLast());
+    }
 }
