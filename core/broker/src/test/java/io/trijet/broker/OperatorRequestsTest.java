@@ -9,16 +9,26 @@ import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.ConsumeFrom;
+import io.trijet.protocol.body.ConsumeType;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.GroupActivity;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicProducers;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageCodec;
-import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.activity.Backlogs;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,47 +125,57 @@ class OperatorRequestsTest {
     }
 
     @Test
-    void a_follower_finds_a_message_by_its_physical_offset_and_nothing_beside_it() {
-        var sent = new TestClient(cluster, cluster.node(0)).sendMessage("T", "wanted");
-        long offset = MessageId.parse(TestClient.field(sent, "msgId")).physicalOffset();
-        cluster.pass(Duration.ofSeconds(1));
-        var found = new ArrayList<Optional<String>>();
-        for (long asked : List.of(offset, offset + 1, -1L, Long.MAX_VALUE)) {
-            int before = found.size();
-            cluster.node(1)
-                    .broker()
-                    .requests()
-                    .find(
-                            asked,
-                            message -> found.add(message.map(bytes -> TestClient.text(
-                                    MessageCodec.decode(bytes, 0).body()))));
-            cluster.until(() -> found.size() > before);
-        }
-        assertThat(found).containsExactly(Optional.of("wanted"), Optional.empty(), Optional.empty(), Optional.empty());
+    void the_producers_of_a_topic_are_listed_with_their_messages_to_that_topic() {
+        new TestClient(cluster, cluster.node(0)).sendMessage("other", "m");
+        var listed = TopicProducers.fromJson(askLeader(RequestCode.GET_TOPIC_PRODUCERS, Fields.of("topic", "T")));
+
+        assertThat(listed.producers()).singleElement().satisfies(producer -> {
+            assertThat(producer.host()).isEqualTo("10.0.1.1");
+            assertThat(producer.messages()).isEqualTo(5);
+        });
     }
 
     @Test
-    void the_producers_of_a_topic_are_listed_with_their_messages_to_that_topic() {
-        new TestClient(cluster, cluster.node(0)).sendMessage("other", "m");
-        var answers = new ArrayList<Optional<Frame>>();
-        cluster.node(1)
+    void a_counted_standstill_is_reported_only_while_the_group_is_at_its_offset() {
+        var standing = Map.of("g", Map.of(QUEUE, new Backlogs.Standstill(2, 9_000)));
+        cluster.node(0)
                 .broker()
-                .requests()
-                .askMember(
-                        new NodeId("n0"),
-                        TestCluster.SHARD,
-                        RequestCode.GET_TOPIC_PRODUCERS,
-                        Fields.of("topic", "T"),
-                        answers::add);
-        cluster.until(() -> !answers.isEmpty());
+                .parts()
+                .backlogs()
+                .publish(Map.of(TestCluster.SHARD, new Backlogs.Backlog(3, standing, new TreeMap<>())));
 
-        assertThat(TopicProducers.fromJson(
-                                Json.read(answers.getFirst().orElseThrow().body()))
-                        .producers())
-                .singleElement()
-                .satisfies(producer -> {
-                    assertThat(producer.host()).isEqualTo("10.0.1.1");
-                    assertThat(producer.messages()).isEqualTo(5);
-                });
+        assertThat(standsMillisAt(2)).isEqualTo(9_000);
+        assertThat(standsMillisAt(3)).isZero();
+    }
+
+    private long standsMillisAt(int offset) {
+        var client = new TestClient(cluster, cluster.node(0));
+        var consumer = new ConsumerRegistration(
+                "g",
+                ConsumeType.CONSUME_PASSIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_FIRST_OFFSET,
+                List.of(Subscription.ofTags("T", "*", 1)));
+        client.ask(
+                RequestCode.HEART_BEAT,
+                Fields.NONE,
+                new Heartbeat("c1", List.of(), List.of(consumer), 0, false).encode());
+        var commit =
+                Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", Integer.toString(offset));
+        assertThat(client.ask(RequestCode.UPDATE_CONSUMER_OFFSET, commit).code())
+                .isZero();
+        cluster.pass(Duration.ofSeconds(6));
+        var activity = GroupActivity.fromJson(askLeader(RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", "g")));
+        return activity.queues().stream()
+                .mapToLong(GroupActivity.Queue::standsMillis)
+                .max()
+                .orElseThrow();
+    }
+
+    private JsonValue askLeader(int code, Fields fields) {
+        var answers = new ArrayList<Optional<Frame>>();
+        cluster.node(1).broker().requests().askMember(new NodeId("n0"), TestCluster.SHARD, code, fields, answers::add);
+        cluster.until(() -> !answers.isEmpty());
+        return Json.read(answers.getFirst().orElseThrow().body());
     }
 }

@@ -9,15 +9,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedPagesTest {
     private static final MessageQueue QUEUE = new MessageQueue("orders", "broker-a", 0);
     private static final int PAGE = 10;
 
-    private final SharedPages pages = new SharedPages(Tuning.STANDARD);
+    private SharedPages pages = new SharedPages(Tuning.STANDARD);
     private final List<Long> asked = new ArrayList<>();
     private final ArrayDeque<CompletableFuture<Void>> unanswered = new ArrayDeque<>();
 
@@ -95,5 +99,22 @@ class SharedPagesTest {
 
         assertThat(search(late, PAGE, PAGE)).isCompleted();
         assertThat(search(late, 0, 0)).isNotDone();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void a_page_is_read_unless_it_is_among_the_last_ones_read(int seed) {
+        var random = new Random(seed);
+        pages = new SharedPages(_ -> seed);
+        var expected = new ArrayList<Long>();
+        for (var scan : Stream.generate(() -> scan(QUEUE)).limit(100).toList()) {
+            long offset = random.nextInt(8 * PAGE);
+            if (expected.reversed().stream().limit(seed).noneMatch(first -> first <= offset && offset < first + PAGE))
+                expected.add(offset);
+            var found = search(scan, offset, offset);
+            answerAll();
+            assertThat(found).isCompletedWithValue(offset);
+            assertThat(asked).isEqualTo(expected);
+        }
     }
 }

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -410,5 +412,33 @@ final class ScrubTest {
                 .isFalse();
         assertThat(new CorruptRange(new LogPoint(1, 1, 0), far, "log/0", "").isRepairable())
                 .isTrue();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void known_ranges_cover_all_damaged_records_without_overlap_while_they_merge_and_are_repaired(int seed)
+            throws IOException {
+        var random = new Random(seed);
+        var damaged = new TreeSet<Long>();
+        scrub();
+        for (int step = 0; step < 20 || !damaged.isEmpty(); step++) {
+            var ranges = log.corruptRanges();
+            if (ranges.isEmpty() || (step < 20 && random.nextInt(4) > 0)) {
+                long position = positions.get(random.nextInt(15, 30));
+                if (damaged.add(position)) rot(position + 33);
+            } else {
+                var range = ranges.get(random.nextInt(ranges.size()));
+                fixture.on(() -> assertThat(log.repair(range, original(range))).isTrue());
+                damaged.subSet(range.before().position(), range.after().position())
+                        .clear();
+            }
+            pass();
+            var covered = log.corruptRanges().stream()
+                    .flatMap(range -> positions.stream()
+                            .filter(at -> range.before().position() <= at
+                                    && at < range.after().position()));
+            assertThat(covered).as("step %d", step).containsExactlyElementsOf(damaged);
+        }
+        assertThat(LogFixture.bytes(log)).isEqualTo(whole);
     }
 }

@@ -7,8 +7,12 @@ import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.NodeActivity;
 import io.trijet.world.VirtualClock;
 import io.trijet.world.World;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeEventsTest {
     private final NodeEvents log = new NodeEvents(new VirtualClock(new World(1)), Tuning.STANDARD);
@@ -38,5 +42,22 @@ class NodeEventsTest {
         assertThat(log.after(log.startedMillis(), 0))
                 .extracting(NodeActivity.Event::who)
                 .containsExactly("ann", "bob", "ann");
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void a_reader_gets_the_latest_events_after_its_number_without_repetitions(int seed) {
+        var random = new Random(seed);
+        var bounded = new NodeEvents(new VirtualClock(new World(seed), 0, 0), _ -> seed);
+        var model = new ArrayList<String>();
+        for (int step = 0; step < 100; step++) {
+            var text = "event " + random.nextInt(4);
+            bounded.add(NodeEvents.Kind.TOPIC, text, "");
+            if (model.isEmpty() || !model.getLast().equals(text)) model.add(text);
+            int known = Math.max(0, model.size() - random.nextInt(8));
+            assertThat(bounded.after(bounded.startedMillis(), known))
+                    .extracting(NodeActivity.Event::text)
+                    .isEqualTo(model.subList(Math.max(known, model.size() - seed), model.size()));
+        }
     }
 }

@@ -3,7 +3,11 @@ package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TopicSizeTest {
     private static final long MAX = 1 << 20;
@@ -43,5 +47,22 @@ final class TopicSizeTest {
         assertThat(size.start()).isEmpty();
         for (int i = 1500; i < 1600; i++) size.add(i, 1024);
         assertThat(size.start()).isPresent();
+    }
+
+    /// Each record has two messages, and its index in `recordBytes` is its position.
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void the_newest_records_that_fit_stay_but_for_at_most_one_chunk(int seed) {
+        var random = new Random(seed);
+        int maxBytes = 5_000 * seed;
+        var limited = new TopicSize(maxBytes);
+        var recordBytes = random.ints(1_200, 2, 100).toArray();
+        for (int record = 0; record < recordBytes.length; record++) {
+            limited.add(record, 1);
+            limited.add(record, recordBytes[record] - 1);
+            int keptBytes = Arrays.stream(recordBytes, (int) limited.start().orElse(0), record + 1)
+                    .sum();
+            assertThat(keptBytes).isBetween(limited.start().isEmpty() ? 0 : maxBytes - maxBytes / 256 - 100, maxBytes);
+        }
     }
 }
