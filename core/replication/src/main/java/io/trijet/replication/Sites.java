@@ -8,7 +8,6 @@ import java.util.Set;
 /// Provides a shard's replication with the zones of the nodes, and receives its measurements of this node's disk.
 /// Thread-safe.
 public interface Sites {
-
     /// The members of each zone, if acknowledgements need two zones; else none.
     default List<Set<NodeId>> acknowledgingZones() {
         return List.of();

@@ -7,7 +7,6 @@ import java.util.Set;
 /// The nodes that should be voters of a shard and hold its replicas, according to the cluster state. Called on the
 /// shard's lane.
 public interface WantedVoters {
-
     /// Empty if they are to stay as they are.
     Set<NodeId> wanted();
 

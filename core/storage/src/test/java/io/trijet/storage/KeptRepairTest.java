@@ -300,8 +300,9 @@ final class KeptRepairTest {
     }
 
     @Test
-    void a_file_opens_by_its_second_frame_and_is_rejected_without_either() throws IOException {
+    void a_file_opens_by_its_second_frame_and_table_and_is_rejected_without_a_frame() throws IOException {
         var name = files(test).names().getFirst();
+        files(test).rot(name, OlderKeptFiles.tableAt(files(test).bytes(name)) + 5, 1);
         files(test).rot(name, 10, 1);
         test.fixture.powerCut();
         test.open();

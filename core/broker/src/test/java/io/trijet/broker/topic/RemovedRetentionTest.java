@@ -10,6 +10,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Topics that have a start of their own, and are no longer kept beyond the log, on a node that keeps 2 MiB of it.
@@ -37,6 +38,7 @@ final class RemovedRetentionTest {
     }
 
     @Test
+    @Tag("long")
     void kept_messages_outlast_the_removal_of_their_retention_by_ten_minutes() {
         world.createTopic("audit", 1, "+reserve.time=720");
         write("audit", 1);
