@@ -52,6 +52,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- Only the two shipped programs need a bill of materials. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
 
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.86.0</grpc.version>

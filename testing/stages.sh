@@ -57,16 +57,15 @@ stage_browser() { ! in_part browser 1 || job browser briefly lab/web/test/run --
 # Includes the short unit tests, because it ends with the check that every method of core/ has run.
 stage_long-virtual() {
   in_part virtual 10 || return 0
-  local module start
+  local module long=(--scan-classpath target/test-classes --include-tag long)
   long_seeds
   unit_tests
   for module in $(tagged long ./*/*/src/test/java | classes | cut -d ' ' -f 1 | uniq); do
     case $(place_of "$module") in
-      */integration) continue ;;
-      "$root"/core/* | */simulation) start=when_idle ;;
-      *) start=share ;;
+      */integration) ;;
+      "$root"/core/* | */simulation) when_idle "long-$module" optimized junit "$module" "${long[@]}" ;;
+      *) share "long-$module" junit "$module" "${long[@]}" ;;
     esac
-    $start "long-$module" junit "$module" --scan-classpath target/test-classes --include-tag long
   done
   await_shared
   checks_core=1
@@ -125,7 +124,7 @@ junit() {
   [ "$1" != integration ] || source=nodes
   cd "$(place_of "$1")" || return
   # shellcheck disable=SC2086 # several options
-  exec "$jdk/bin/java" -ea -XX:+UseSerialGC $short_lived --enable-native-access=ALL-UNNAMED \
+  exec "$jdk/bin/java" -ea -XX:+UseSerialGC ${compiler_options-$short_lived} --enable-native-access=ALL-UNNAMED \
     --sun-misc-unsafe-memory-access=allow "-Dtrijet.build=$tested_build" "@$logs/$source.args" \
     -cp "target/test-classes:target/classes:$(<target/test-class-path)" org.junit.platform.console.ConsoleLauncher execute \
     --disable-banner --disable-ansi-colors --details=testfeed --fail-if-no-tests --reports-dir "$reports" "${@:2}"
@@ -140,6 +139,9 @@ chaos() {
 
 # briefly COMMAND...: for JVMs that end before the optimizing compiler pays off.
 briefly() { export JDK_JAVA_OPTIONS=$short_lived && "$@"; }
+
+# optimized junit ...: for tests that compute long enough for that compiler.
+optimized() { compiler_options='' "$@"; }
 
 format() { JAVA_HOME=$jdk mvn -B -ntp -q -Dstyle.color=never spotless:check; }
 

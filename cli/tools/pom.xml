@@ -5,6 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>tools</artifactId>
+  <properties><cyclonedx.skip>false</cyclonedx.skip></properties>
   <dependencies>
     <dependency><groupId>io.trijet</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>api</artifactId></dependency>

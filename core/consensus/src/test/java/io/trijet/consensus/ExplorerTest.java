@@ -64,6 +64,7 @@ final class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void nothing_that_happens_letter_by_letter_breaks_a_promise(InitialState beginning) {
         explore(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, false), STATES);
         assertThat(transitions).isGreaterThan(STATES);
@@ -128,6 +129,7 @@ final class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void nothing_that_happens_round_by_round_while_voters_change_breaks_a_promise(Change change) {
         explore(change.beginning(), change.bounds(true), STATES);
         assertThat(committedMost).as("records committed in the explored states").isPositive();
@@ -135,6 +137,7 @@ final class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void nothing_that_happens_while_both_sets_vote_breaks_a_promise(Change change) {
         explore(change.joint(), change.bounds(true), STATES);
         assertThat(committedMost).as("records committed in the explored states").isPositive();

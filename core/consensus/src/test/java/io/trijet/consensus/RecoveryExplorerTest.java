@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tries every order of the events around forced recoveries, within the bounds of each row, until there is no new
 /// state. A violation names the actions that lead to it.
+@Tag("long")
 final class RecoveryExplorerTest {
     @ParameterizedTest
     @CsvSource({
@@ -43,7 +44,6 @@ final class RecoveryExplorerTest {
         "3, true, 1, 1, 1, 1, known to lose nothing; loses; voters grow",
         "5, true, 1, 1, 0, 0, loses nothing; loses; a tail is cut"
     })
-    @Tag("long")
     void nor_in_wider_bounds(
             int members,
             boolean needsTwoZones,

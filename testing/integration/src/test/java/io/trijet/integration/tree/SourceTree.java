@@ -6,15 +6,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// The project's tracked Java sources, read once.
 public final class SourceTree {
     /// The folders that hold modules.
     static final List<String> FOLDERS = List.of("core", "node", "cli", "lab", "testing");
+
+    private static final Map<String, List<Source>> SOURCES = new ConcurrentHashMap<>();
 
     private SourceTree() {}
 
@@ -61,14 +65,16 @@ public final class SourceTree {
     }
 
     static List<Source> main() {
-        return modules().stream()
-                .flatMap(module -> sources(module, "src/main/java").stream())
-                .toList();
+        return SOURCES.computeIfAbsent("src/main/java", SourceTree::sources);
     }
 
     static List<Source> tests() {
+        return SOURCES.computeIfAbsent("src/test/java", SourceTree::sources);
+    }
+
+    private static List<Source> sources(String below) {
         return modules().stream()
-                .flatMap(module -> sources(module, "src/test/java").stream())
+                .flatMap(module -> sources(module, below).stream())
                 .toList();
     }
 
