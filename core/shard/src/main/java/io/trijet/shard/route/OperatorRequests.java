@@ -6,9 +6,7 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.forward.Forwarder;
 import java.lang.foreign.MemorySegment;
@@ -63,18 +61,6 @@ public final class OperatorRequests {
             if (isOwn) router.ask(number, request);
             else forwarder.ask(request, number, member);
         });
-    }
-
-    /// Looks up a message by its physical offset, which also identifies the shard.
-    public void find(long physicalOffset, Consumer<Optional<MemorySegment>> whenFound) {
-        router.ask(
-                router.shardAt(physicalOffset),
-                RequestCode.VIEW_MESSAGE_BY_ID,
-                Fields.builder().add("offset", physicalOffset).build(),
-                config.own().broker(),
-                lane,
-                answer -> whenFound.accept(answer.filter(frame -> frame.code() == ResponseCode.SUCCESS)
-                        .map(Frame::body)));
     }
 
     /// The address by which answers name a member's replica of the shard.

@@ -221,12 +221,7 @@ public final class RequestRouter {
 
     /// Looks up a message of any shard as `MessageFinder.find` does; `whenFound` is called on `asker`.
     public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
-        int shard = shardAt(request.physicalOffset());
+        int shard = addressing.shardAt(request.physicalOffset());
         shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, asker, whenFound);
-    }
-
-    /// The shard whose log has this physical offset; the first for one that no shard has.
-    int shardAt(long physicalOffset) {
-        return addressing.shardAt(physicalOffset);
     }
 }

@@ -17,11 +17,13 @@ import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.StoredMessage;
+import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.route.OperatorRequests;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -52,8 +54,8 @@ record ClusterQueries(NodeQueries node) {
 
     /// Asks a shard; what only its leader knows, the leader.
     <T> Pending<T> ask(String shard, int code, Fields fields, Function<JsonValue, T> read) {
-        var asked = messages(shard, code, fields);
-        return () -> asked.await().map(bytes -> read.apply(Json.read(bytes)));
+        var asked = answer(shard, code, fields);
+        return () -> body(asked).map(bytes -> read.apply(Json.read(bytes)));
     }
 
     /// Asks a member about its own replica of a shard.
@@ -66,10 +68,27 @@ record ClusterQueries(NodeQueries node) {
         return () -> body(asked).map(bytes -> read.apply(Json.read(bytes)));
     }
 
-    /// The stored messages with which a shard answers; none if it has none.
-    Pending<MemorySegment> messages(String shard, int code, Fields fields) {
-        var asked = answer(shard, code, fields);
-        return () -> body(asked);
+    /// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
+    /// the reason.
+    List<StoredMessage> messages(String shard, int code, Fields fields, Consumer<Problem> whenUnknown) {
+        var answer = answer(shard, code, fields).await();
+        if (answer.isEmpty())
+            whenUnknown.accept(new Problem(
+                    504,
+                    "No answer in time",
+                    shard + " did not respond to the lookup",
+                    "try again, or use another node"));
+        else if (answer.get().code() == ResponseCode.SUCCESS)
+            return MessageCodec.decodeAll(answer.get().body());
+        else if (!isAbsent(answer.get()))
+            whenUnknown.accept(new Problem(
+                    503, "Lookup failed", shard + ": " + answer.get().remark(), "try again, or use another node"));
+        return List.of();
+    }
+
+    private static boolean isAbsent(Frame answer) {
+        return answer.code() == ResponseCode.QUERY_NOT_FOUND
+                || String.valueOf(answer.remark()).startsWith(MessageFinder.NO_MESSAGE);
     }
 
     /// Changes something: the whole answer, whatever it is.
@@ -138,10 +157,20 @@ record ClusterQueries(NodeQueries node) {
         return Optional.of(queues);
     }
 
-    /// The message at a physical offset, as this node has it.
+    /// Returns the message at a physical offset, or empty if there is none. Throws if the lookup fails.
     Optional<StoredMessage> find(long physicalOffset) {
-        Pending<MemorySegment> asked = asked(PATIENCE, answer -> requests().find(physicalOffset, answer));
-        return asked.await().map(bytes -> MessageCodec.decode(bytes, 0));
+        return find(physicalOffset, problem -> {
+            throw problem;
+        });
+    }
+
+    /// The same, but passes a failure to `whenUnknown` and returns empty.
+    Optional<StoredMessage> find(long physicalOffset, Consumer<Problem> whenUnknown) {
+        int number = shardOf(physicalOffset);
+        if (number >= node.requiredView().shards().size()) return Optional.empty();
+        var fields = Fields.builder().add("offset", physicalOffset).build();
+        return messages(shardName(number), RequestCode.VIEW_MESSAGE_BY_ID, fields, whenUnknown).stream()
+                .findFirst();
     }
 
     /// The number of the shard whose log has this physical offset.

@@ -7,12 +7,12 @@ import io.trijet.api.answer.MessagePage.ListedMessage;
 import io.trijet.entrance.http.MessageRow.Position;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Finds messages in this node's replicas by id, by key or by store time.
@@ -38,18 +38,19 @@ final class MessageLookup {
     MessagePage answer(ServerRequest request) {
         var query = request.query();
         var id = query.first("id").map(String::strip).filter(text -> !text.isEmpty());
-        if (id.isPresent()) {
-            var found = at(id.get());
-            if (found.isPresent()) return page(List.of(found.get()));
-        }
-        var topic = query.first("topic")
-                .filter(text -> !text.isBlank())
-                .orElseThrow(() -> Problem.wrongParameter(
-                        id.isPresent() ? "no message found at '" + id.get() + "'" : "topic is missing",
-                        "specify the topic too: only ids that contain a position (offsetMsgId) work without it"));
+        var failures = new ArrayList<Problem>();
+        var found = id.flatMap(text -> at(text, failures::add));
+        if (found.isPresent()) return page(List.of(found.get()));
+        var named = query.first("topic").filter(text -> !text.isBlank());
+        if (named.isEmpty() && !failures.isEmpty()) throw failures.getFirst();
+        var topic = named.orElseThrow(() -> Problem.wrongParameter(
+                id.isPresent() ? "no message found at '" + id.get() + "'" : "topic is missing",
+                "specify the topic too: only ids that contain a position (offsetMsgId) work without it"));
         var key = id.or(() -> query.first("key").map(String::strip).filter(text -> !text.isEmpty()));
-        if (key.isPresent()) return page(withKey(topic, key.get()));
-        return page(listed(request, topic), MessageLookup::listed);
+        if (key.isEmpty()) return page(listed(request, topic), MessageLookup::listed);
+        var rows = withKey(topic, key.get(), failures::add);
+        if (rows.isEmpty() && !failures.isEmpty()) throw failures.getFirst();
+        return page(rows);
     }
 
     private TopicReader.Page listed(ServerRequest request, String topic) {
@@ -78,22 +79,23 @@ final class MessageLookup {
     }
 
     /// The message at the place that an id names.
-    private Optional<MessageRow> at(String id) {
+    private Optional<MessageRow> at(String id, Consumer<Problem> whenUnknown) {
         try {
             long offset = MessageId.parse(id).physicalOffset();
-            var shards = node.requiredView().shards();
             int number = ClusterQueries.shardOf(offset);
-            if (number >= shards.size()) return Optional.empty();
-            return cluster.find(offset)
-                    .map(message ->
-                            MessageRow.of(message, number, shards.get(number).name(), MAX_TEXT));
+            return cluster.find(offset, whenUnknown)
+                    .map(message -> MessageRow.of(message, number, cluster.shardName(number), MAX_TEXT));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
-    /// The messages of a topic that have this key, or this unique key, the newest first.
+    /// The messages of a topic that have this key, or this unique key, the newest first. Skips shards that fail.
     List<MessageRow> withKey(String topic, String key) {
+        return withKey(topic, key, _ -> {});
+    }
+
+    private List<MessageRow> withKey(String topic, String key, Consumer<Problem> whenUnknown) {
         var fields = Fields.of(
                 "topic",
                 topic,
@@ -109,12 +111,9 @@ final class MessageLookup {
         var rows = new ArrayList<MessageRow>();
         for (int number = 0; number < shards.size(); number++) {
             // One shard at a time, because each may respond with megabytes.
-            var bytes = cluster.messages(shards.get(number).name(), RequestCode.QUERY_MESSAGE, fields)
-                    .await();
-            if (bytes.isEmpty()) continue;
-            for (var message : MessageCodec.decodeAll(bytes.get()))
-                keepNewest(
-                        rows, MessageRow.of(message, number, shards.get(number).name(), MAX_TEXT));
+            var shard = shards.get(number).name();
+            for (var message : cluster.messages(shard, RequestCode.QUERY_MESSAGE, fields, whenUnknown))
+                keepNewest(rows, MessageRow.of(message, number, shard, MAX_TEXT));
         }
         return rows;
     }
