@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Records the cluster's nodes, and which of them are to vote in every shard (`raft`), in the first shard's log. Owned
 /// by that shard's lane.
@@ -27,6 +29,8 @@ import java.util.function.Consumer;
 /// Every node follows that list, and each shard's leader changes its voters on its own once the new ones are in sync.
 /// An operator's request is therefore a single record, and it is carried out whichever node fails meanwhile.
 public final class ClusterMembers implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMembers.class);
+
     private final ShardContext context;
     private final ClusterLog parts;
     private final DiskReports disks;
@@ -63,6 +67,12 @@ public final class ClusterMembers implements Feature {
         var lack = disks.usage().objection(context.config().nodes().list(), next);
         if (lack.isPresent()) rejection.accept(lack);
         else passOn(next, rejection);
+    }
+
+    /// Makes a change that no operator waits for. A rejection is logged, and the caller decides again later.
+    void changeBecause(String reason, NodeList next) {
+        LOG.info("nodes=\"{}\" because {}", next, reason);
+        change(next, rejection -> rejection.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
     }
 
     private void passOn(NodeList next, Consumer<Optional<String>> rejection) {

@@ -7,16 +7,12 @@ import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Moves replicas from fuller disks to emptier ones, following `BalanceRule`. Owned by the first shard's lane; its
 /// leader decides.
 ///
 /// A step is taken after disk usage has been uneven for `Limit.BALANCE_AFTER` with no other change in progress.
 public final class DiskBalance implements Feature {
-    private static final Logger LOG = LoggerFactory.getLogger(DiskBalance.class);
-
     private final ShardContext context;
     private final ClusterMembers members;
     private final DiskReports disks;
@@ -47,11 +43,8 @@ public final class DiskBalance implements Feature {
         if (!mayMove || !new BalanceRule(list, disks.usage()).isUneven()) unevenSinceNanos = now;
         if (now - unevenSinceNanos < context.config().limits().get(Limit.BALANCE_AFTER)) return;
         unevenSinceNanos = now;
-        new BalanceRule(list, disks.usage()).next().ifPresent(this::change);
-    }
-
-    private void change(NodeList next) {
-        LOG.info("nodes=\"{}\" because their disk usage is uneven", next);
-        members.change(next, rejection -> rejection.ifPresent(why -> LOG.warn("no replica can move why=\"{}\"", why)));
+        new BalanceRule(list, disks.usage())
+                .next()
+                .ifPresent(next -> members.changeBecause("their disk usage is uneven", next));
     }
 }

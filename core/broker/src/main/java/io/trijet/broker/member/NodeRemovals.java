@@ -9,13 +9,9 @@ import java.time.Duration;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Completes node removals that the operator did not wait for. Owned by the first shard's lane; its leader decides.
 public final class NodeRemovals implements Feature {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRemovals.class);
-
     /// Gives clients time to learn the new routes. A command that is still running waits up to 120 s for that and
     /// then completes the removal itself: it may be connected to a departing node, which receives nothing
     /// afterwards.
@@ -46,9 +42,8 @@ public final class NodeRemovals implements Feature {
         if (mayLeave && now - dueNanos < 0) return;
         dueNanos = now + GRACE_NANOS;
         if (!mayLeave) return;
-        LOG.info("removing nodes whose votes are no longer needed nodes={}", leaving);
-        members.change(
-                list.after(list.with(Role.VOTER), new TreeMap<>(), leaving),
-                rejection -> rejection.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
+        members.changeBecause(
+                "the votes of " + leaving + " are no longer needed",
+                list.after(list.with(Role.VOTER), new TreeMap<>(), leaving));
     }
 }

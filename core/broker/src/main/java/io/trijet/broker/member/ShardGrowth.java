@@ -4,13 +4,10 @@ package io.trijet.broker.member;
 import io.trijet.broker.feature.Feature;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Adds shards to a cluster that has grown, following `GrowthRule`. Owned by the first shard's lane; its leader
 /// decides.
@@ -18,8 +15,6 @@ import org.slf4j.LoggerFactory;
 /// A shard cannot be removed, so none is added until the new nodes have been voters for `Limit.ADD_BROKER_NAMES_AFTER`:
 /// a node addition that fails, or is reverted at once, leaves nothing behind.
 public final class ShardGrowth implements Feature {
-    private static final Logger LOG = LoggerFactory.getLogger(ShardGrowth.class);
-
     private final ShardContext context;
     private final ClusterMembers members;
     private final Supplier<Set<String>> foreignNames;
@@ -51,11 +46,6 @@ public final class ShardGrowth implements Feature {
         if (names.isEmpty()) dueSinceNanos = now;
         if (now - dueSinceNanos < config.limits().get(Limit.ADD_BROKER_NAMES_AFTER)) return;
         dueSinceNanos = now;
-        change(list.withShards(names));
-    }
-
-    private void change(NodeList next) {
-        LOG.info("nodes=\"{}\" because there are too few broker names for them", next);
-        members.change(next, rejection -> rejection.ifPresent(why -> LOG.warn("no broker name added why=\"{}\"", why)));
+        members.changeBecause("there are too few broker names for them", list.withShards(names));
     }
 }
