@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.mirror.SiteException;
+import io.trijet.protocol.RequestCode;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Where a mirror continues in a queue.
+@Tag("long")
+final class MirrorResumeTest {
+    private final MirrorScene mirror = new MirrorScene(new MirrorScene.Site(), new MirrorScene.Site());
+
+    /// Sends more messages than a mirror searches for its last copy.
+    private static void sendLocally(MirrorScene.Site site) {
+        for (int batch = 0; batch < 3; batch++) site.send("local" + batch + "-", 700, 20);
+    }
+
+    @Test
+    void nothing_is_repeated_if_many_local_messages_follow_the_last_copy() {
+        var sent = new ArrayList<>(mirror.source.send("m-early", 5, 20));
+        mirror.runOnce(Scene.TOPIC);
+        sendLocally(mirror.destination);
+        sent.addAll(mirror.source.send("m-late", 5, 20));
+
+        mirror.runOnce(Scene.TOPIC);
+
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+
+    @Test
+    void the_offset_that_was_committed_for_another_destination_is_not_trusted() {
+        var sent = mirror.source.send("m", 5, 20);
+        mirror.runOnce(Scene.TOPIC);
+        var second = new MirrorScene(mirror.source, new MirrorScene.Site());
+        sendLocally(second.destination);
+
+        second.runOnce(Scene.TOPIC);
+
+        assertThat(second.destination.ids("m")).isEqualTo(sent);
+    }
+
+    @Test
+    void a_mirror_that_cannot_commit_its_offset_resumes_after_its_last_copy() {
+        mirror.source.reject(SiteException.Kind.BUSY, call -> call.code() == RequestCode.UPDATE_CONSUMER_OFFSET);
+        var sent = new ArrayList<>(mirror.source.send("m-early", 5, 20));
+        mirror.runOnce(Scene.TOPIC);
+        sent.addAll(mirror.source.send("m-late", 5, 20));
+
+        mirror.runOnce(Scene.TOPIC);
+
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+
+    @Test
+    void a_backlog_of_several_batches_is_copied_once_and_in_order() {
+        var sent = new ArrayList<String>();
+        for (int batch = 0; batch < 6; batch++) sent.addAll(mirror.source.send("m" + batch + "-", 5, 100_000));
+
+        mirror.runOnce(Scene.TOPIC);
+
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.mirror.MirrorLink;
+import io.trijet.mirror.SiteException;
+import io.trijet.protocol.RequestCode;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// How a mirror prepares a destination that rejects some of its requests.
+final class MirrorTopicsTest {
+    private final MirrorScene mirror = new MirrorScene(new MirrorScene.Site(), new MirrorScene.Site());
+
+    MirrorTopicsTest() {
+        mirror.source.createTopic("audit", "+message.type=FIFO,+reserve.time=720");
+    }
+
+    private static boolean createsTopic(MirrorLink.Call call) {
+        return call.code() == RequestCode.UPDATE_AND_CREATE_TOPIC;
+    }
+
+    @Test
+    void a_topic_keeps_its_type_and_retention_although_the_destination_is_busy_at_first() {
+        var attempts = new AtomicInteger();
+        mirror.destination.reject(
+                SiteException.Kind.BUSY, call -> createsTopic(call) && attempts.incrementAndGet() < 3);
+
+        mirror.runOnce("audit");
+
+        assertThat(mirror.destination.attributes("audit"))
+                .isEqualTo(Map.of("message.type", "FIFO", "reserve.time", "720"));
+        assertThat(mirror.notes).isEmpty();
+    }
+
+    @Test
+    void an_attribute_that_the_destination_rejects_is_omitted_with_one_warning() {
+        mirror.destination.reject(
+                SiteException.Kind.REFUSED,
+                call -> String.valueOf(call.fields().get("attributes")).contains("reserve.time"));
+
+        mirror.runOnce("audit");
+
+        assertThat(mirror.destination.attributes("audit")).isEqualTo(Map.of("message.type", "FIFO"));
+        assertThat(mirror.notes).singleElement().asString().contains("reserve.time=720 at the source, but none");
+    }
+
+    @Test
+    void a_topic_that_cannot_be_created_fails_the_run_after_the_others_are_copied() {
+        var sent = mirror.source.send("m", 3, 20);
+        mirror.destination.reject(SiteException.Kind.FORBIDDEN, MirrorTopicsTest::createsTopic);
+
+        assertThatThrownBy(() -> mirror.runOnce("audit," + Scene.TOPIC))
+                .hasMessageContaining("the destination has no queue for audit");
+
+        assertThat(mirror.notes).singleElement().asString().contains("audit cannot be created");
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+
+    @Test
+    void a_mirror_that_may_not_store_its_queue_mapping_copies_with_one_warning() {
+        var sent = mirror.source.send("m", 3, 20);
+        mirror.destination.reject(SiteException.Kind.FORBIDDEN, call -> call.code() == RequestCode.PUT_KV_CONFIG);
+
+        mirror.runOnce("audit," + Scene.TOPIC);
+
+        assertThat(mirror.notes).singleElement().asString().contains("does not store the queue mapping");
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+}
