@@ -111,6 +111,7 @@ final class DisksTest {
         assertThat(dryRun(left)).isEqualTo(change(left));
         cluster.node(1).start();
         cluster.pass(Duration.ofSeconds(5));
+        assertThat(dryRun(left)).isEmpty();
         assertThat(change(left)).isEmpty();
     }
 

@@ -269,4 +269,18 @@ final class FailedRequestsTest implements Meter {
         cluster.until(() -> !fatal.isEmpty());
         assertThat(fatal.getFirst()).isInstanceOf(NumberFormatException.class);
     }
+
+    @Test
+    void an_exception_while_a_message_is_read_for_a_consumer_fails_only_that_request() {
+        behaveAsAServer();
+        var client = client(0);
+        var id = TestClient.field(client.sendMessage("T", "the corrupt one"), "msgId");
+        cluster.pass(Duration.ofSeconds(1));
+        leader.rot("the corrupt one");
+        faults.put(BrokerMetric.DAMAGED_READS, FailedRequestsTest::bug);
+
+        var answer = client.ask(RequestCode.CONSUME_MESSAGE_DIRECTLY, Fields.of("consumerGroup", "g", "msgId", id));
+
+        assertFailedAlone(answer, client);
+    }
 }

@@ -17,6 +17,7 @@ import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.shard.config.AddedShard.Stage;
@@ -254,5 +255,19 @@ final class FifoQueuesTest {
         assertThat(route.fields().get(QueueSet.ORIGINAL_FIELD)).isNull();
         assertThat(world.leader().broker().view().shards().getFirst().state().keyValues(FifoQueues.NAMESPACE))
                 .isEmpty();
+    }
+
+    @Test
+    void an_operators_list_of_ordered_queues_is_in_the_route_only_while_they_all_exist() {
+        createEverywhere(2);
+        ask(
+                0,
+                RequestCode.PUT_KV_CONFIG,
+                Fields.of("namespace", Names.ORDERED_TOPICS_NAMESPACE, "key", "T", "value", "broker-a:2"));
+        assertThat(TestClient.text(routeOf(0).body())).contains("broker-a:2");
+
+        put(0, topic(1, 6, FIFO));
+
+        assertThat(TestClient.text(routeOf(0).body())).contains("broker-a").doesNotContain("broker-a:2");
     }
 }

@@ -358,4 +358,17 @@ class ForeignBrokersTest {
         assertThat(register(client(), who("d", "10.0.0.4:1", 0), version(1)).remark())
                 .contains("max-foreign-brokers");
     }
+
+    @Test
+    void topics_that_are_added_one_by_one_count_towards_the_limit() {
+        cluster.start();
+        registered();
+        var route = new TopicRoute(List.of(), List.of(new QueueCounts(OLD, 4, 4, 6, 0)), Optional.empty());
+
+        for (int number = 3; number <= 7; number++)
+            client().ask(RequestCode.REGISTER_TOPIC_IN_NAMESRV, Fields.of("topic", "T" + number), route.encode());
+
+        assertThat(queues("T6")).containsExactly("broker-old:4:6");
+        assertThat(queues("T7")).isEmpty();
+    }
 }

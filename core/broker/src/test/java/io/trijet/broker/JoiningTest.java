@@ -215,4 +215,17 @@ final class JoiningTest {
         assertThat(rejection(next)).isEmpty();
         cluster.until(() -> cluster.node(0).broker().nodeList().equals(next));
     }
+
+    @Test
+    void a_node_that_has_stopped_asking_is_not_taken_in() {
+        var joining = ask(3);
+        cluster.pass(Duration.ofSeconds(2));
+
+        joining.stop();
+        start(3);
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(joining.waitsFor()).isEmpty();
+        assertThat(voters(0)).doesNotContain("n3");
+    }
 }

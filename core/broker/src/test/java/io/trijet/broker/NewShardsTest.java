@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -256,5 +257,23 @@ final class NewShardsTest {
         restart(2);
         cluster.until(() -> has(2, Stage.READABLE));
         assertThat(failing.broker().warnings()).isEmpty();
+    }
+
+    @Test
+    void a_group_whose_settings_differ_by_broker_name_gets_those_of_the_first_on_it() {
+        for (int shard = 0; shard < 3; shard++) {
+            var group = TestClient.bytes("{\"groupName\":\"g\",\"retryMaxTimes\":" + (5 + shard) + "}");
+            new TestClient(cluster, cluster.node(0), shard)
+                    .ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group);
+        }
+
+        assertThat(rejection(NEW)).isEmpty();
+        cluster.until(() -> has(0, Stage.READABLE));
+
+        assertThat(IntStream.range(0, 4)
+                        .mapToObj(shard -> new TestClient(cluster, cluster.node(0), shard)
+                                .ask(RequestCode.GET_SUBSCRIPTIONGROUP_CONFIG, Fields.of("group", "g")))
+                        .map(answer -> Json.readObject(answer.body()).integer("retryMaxTimes", 0)))
+                .containsExactly(5, 6, 7, 5);
     }
 }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An operator asks n3, which votes no more, to remove n3. It is cut off as soon as it has left.
@@ -76,5 +77,24 @@ final class OwnRemovalTest {
         assertThat(answer(ask(0, others))).isEmpty();
 
         assertThat(answer(asked)).isPresent();
+    }
+
+    @Test
+    @Tag("long")
+    void the_cluster_completes_a_removal_by_itself_although_the_disks_stall_when_it_is_due() {
+        assertThat(answer(ask(0, cluster.node(0).broker().nodeList().with(LEAVING, Role.LEAVING))))
+                .isEmpty();
+        cluster.pass(Duration.ofSeconds(148));
+        var next = withoutN3();
+        assertThat(cluster.node(0).broker().nodeList().with(Role.LEAVING)).containsExactly(LEAVING);
+
+        for (var node : cluster.nodes)
+            node.machine
+                    .disk()
+                    .faults()
+                    .stallUntil(cluster.world.nanos() + Duration.ofSeconds(15).toNanos());
+        cluster.pass(Duration.ofSeconds(180));
+
+        assertThat(cluster.node(0).broker().nodeList()).isEqualTo(next);
     }
 }

@@ -20,6 +20,7 @@ import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
@@ -462,5 +463,43 @@ class ReplicatedBrokerTest {
                 .getFirst()
                 .addresses()
                 .toString();
+    }
+
+    @Test
+    void a_replica_that_has_indexed_what_rotted_below_the_leaders_log_keeps_its_state() {
+        cluster = new TestCluster(
+                ReplicationMode.SYNC,
+                3,
+                settings -> keepingLittle(settings).with(settings.limits().with(Limit.CHECKPOINT_LOG_BYTES, 1 << 18)));
+        var client = started();
+        var follower = cluster.node(1);
+        var body = "x".repeat(100_000);
+        client.sendMessage("T", "the oldest message");
+        for (int i = 0; i < 18; i++) client.sendMessage("T", body);
+        cluster.pass(Duration.ofSeconds(5));
+        for (int other : List.of(0, 2))
+            cluster.network.cut(
+                    follower.config.self(), cluster.node(other).config.self());
+        follower.rot("the oldest message");
+        new TestClient(cluster, follower)
+                .send(RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", "T", 0, 0, 4, 0, "*", 0));
+        for (int i = 0; i < 7; i++) client.sendMessage("T", body);
+        for (int other : List.of(0, 2))
+            cluster.until(() -> cluster.node(other).count(BrokerMetric.LOG_BYTES_DELETED) > 0);
+        assertThat(follower.shard().damage()).isNotEmpty();
+
+        cluster.network.healAll();
+        settle(1);
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(follower.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
+                .isOne();
+        assertThat(follower.machine.meter().count(ReplicationMetric.RESEEDED)).isZero();
+        assertThat(follower.shard().damage()).isEmpty();
+        assertThat(follower.shard().queues()).isEqualTo(cluster.node(0).shard().queues());
+        follower.cutPower();
+        follower.start();
+        settle(1);
+        assertThat(follower.shard().queues()).isEqualTo(cluster.node(0).shard().queues());
     }
 }

@@ -14,6 +14,7 @@ import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.config.AccessMode;
@@ -26,6 +27,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Users that may do what their roles may, on three nodes.
 final class RolesTest {
@@ -163,5 +166,47 @@ final class RolesTest {
         var older = start(FeatureLevel.ROLES - 1);
         assertThat(put(older, "Role:developers", "Topic:dev-*", "Allow").remark())
                 .contains("upgrade");
+    }
+
+    @Test
+    void deleting_the_policy_for_one_resource_leaves_the_others() {
+        for (var topic : List.of("Topic:a", "Topic:b"))
+            assertThat(put(cluster, "User:ann", topic, "Allow").code()).isZero();
+
+        var deleted = ask(
+                cluster, ADMIN, RequestCode.AUTH_DELETE_ACL, Fields.of("subject", "User:ann", "resource", "Topic:a"));
+
+        assertThat(deleted.code()).isZero();
+        assertThat(sends("a")).containsExactly(ResponseCode.NO_PERMISSION);
+        assertThat(sends("b")).containsExactly(ResponseCode.SUCCESS);
+    }
+
+    private void allow(String resource, String action) {
+        var entry = AclInfo.entry(resource, List.of(action), List.of(), "Allow");
+        var acl = new AclInfo(new Acl("ann", List.of(entry), List.of()));
+        assertThat(client(cluster, 0, ADMIN)
+                        .ask(RequestCode.AUTH_CREATE_ACL, Fields.of("subject", "User:ann"), acl.encode())
+                        .code())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            ints = {
+                RequestCode.VIEW_MESSAGE_BY_ID,
+                RequestCode.CONSUMER_SEND_MSG_BACK,
+                RequestCode.CONSUME_MESSAGE_DIRECTLY
+            })
+    void a_request_that_names_no_topic_does_not_reach_a_message_of_a_forbidden_one(int code) {
+        var id = TestClient.field(client(cluster, 0, ADMIN).sendMessage("secret", "m"), "msgId");
+        var offset = Long.toString(MessageId.parse(id).physicalOffset());
+        var fields = Fields.of("offset", offset, "msgId", id, "group", "g", "consumerGroup", "g", "delayLevel", "1");
+        allow("Group:g", "Sub");
+        allow("Topic:own", "Sub");
+
+        assertThat(ask(cluster, ANN, code, fields).code()).isEqualTo(ResponseCode.NO_PERMISSION);
+
+        allow("Topic:*", "Sub");
+        assertThat(ask(cluster, ANN, code, fields).code()).isNotEqualTo(ResponseCode.NO_PERMISSION);
     }
 }

@@ -15,6 +15,7 @@ import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.config.ConfigText;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
@@ -243,5 +244,15 @@ final class SettingsTest {
                         .code())
                 .isEqualTo(ResponseCode.NO_PERMISSION);
         assertDone(change(admin, "cluster", change));
+    }
+
+    @Test
+    void the_quota_of_a_group_waits_for_the_end_of_an_upgrade() throws Exception {
+        for (var node : cluster.nodes) FeatureLevel.begin(node.machine.disk(), FeatureLevel.GROUP_QUOTAS - 1);
+        cluster.start();
+
+        assertThat(change(client(0), "group:g", Map.of(QuotaKind.MESSAGES_OUT.key(), "32/s"))
+                        .remark())
+                .contains("consumer group quotas", "trijet upgrade --finish");
     }
 }

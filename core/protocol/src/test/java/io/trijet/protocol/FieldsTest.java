@@ -4,6 +4,7 @@ package io.trijet.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.protocol.name.Language;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,5 +63,15 @@ final class FieldsTest {
         assertThatThrownBy(() -> Fields.NONE.text("topic"))
                 .isInstanceOf(InvalidRequestException.class)
                 .hasMessageContaining("topic");
+    }
+
+    @Test
+    void decoded_fields_equal_those_that_were_encoded_and_have_their_hash_code() throws MalformedFrameException {
+        var fields = Fields.of("topic", "T");
+        var frame = new Frame(HeaderEncoding.ROCKETMQ, 1, Language.JAVA, 1, 1, 0, "remark", fields, Response.NO_BODY);
+
+        assertThat(FrameCodec.decode(FrameCodec.encode(frame), Limits.DEFAULT).fields())
+                .isEqualTo(fields)
+                .hasSameHashCodeAs(fields);
     }
 }

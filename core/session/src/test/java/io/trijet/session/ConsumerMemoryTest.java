@@ -204,4 +204,21 @@ final class ConsumerMemoryTest {
                         && each.getSystemProperties().getDeliveryAttempt() == 1);
         assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isEqualTo(producers.heldBytes());
     }
+
+    @Test
+    @Tag("long")
+    void a_waiting_receive_whose_memory_is_taken_meanwhile_is_busy_and_its_attempt_does_not_count() {
+        for (int i = 0; i < 30; i++) send(1000);
+        for (int held = 0; held < 30_000; )
+            held += consumer.messages(beginReceive(32)).size();
+        var waiting = beginReceive(1);
+        cluster.pass(Duration.ofMillis(100));
+        var others = fill(MemoryShare.CLIENTS);
+
+        send(1);
+
+        assertThat(codeOf(waiting)).isEqualTo(Code.TOO_MANY_REQUESTS);
+        others.set(0);
+        assertThat(TestClient.shown(consumer.messages(beginReceive(1)))).containsExactly("30000/1");
+    }
 }

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
+import io.trijet.grpc.wire.QueryAssignmentRequest;
+import io.trijet.grpc.wire.QueryAssignmentResponse;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.session.call.Times;
 import io.trijet.shard.BrokerMetric;
@@ -241,5 +243,37 @@ final class ReceivingTest {
 
         assertThat(IntStream.range(0, 3).mapToObj(_ -> priorities(1).getFirst()))
                 .contains(0);
+    }
+
+    @Test
+    void each_fifo_topic_that_a_group_receives_without_order_has_its_own_warning() {
+        client.withStream().receive();
+        for (var topic : List.of("orders", "payments")) {
+            cluster.createTopic(topic, 1, "+message.type=FIFO");
+            client.receive(receivingSimply(topic));
+        }
+
+        assertThat(cluster.node(1).service().warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("topic orders"),
+                        second -> assertThat(second).contains("topic payments"));
+    }
+
+    @Test
+    void a_consumer_is_assigned_each_broker_name_of_its_topic_as_a_whole() {
+        cluster.createTopic("wide", 4, "");
+
+        assertThat(assignment("wide").getAssignmentsList())
+                .extracting(each -> each.getMessageQueue().getBroker().getName() + "/"
+                        + each.getMessageQueue().getId())
+                .containsExactly("broker-a/-1");
+        assertThat(assignment("missing").getStatus().getCode()).isEqualTo(Code.TOPIC_NOT_FOUND);
+    }
+
+    private QueryAssignmentResponse assignment(String topic) {
+        var request = QueryAssignmentRequest.newBuilder()
+                .setGroup(TestClient.named(GROUP))
+                .setTopic(TestClient.named(topic));
+        return client.call(request.build(), QueryAssignmentResponse.class);
     }
 }

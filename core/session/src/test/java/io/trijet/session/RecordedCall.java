@@ -24,13 +24,21 @@ final class RecordedCall implements Responder {
 
     /// Sends the request. A stream stays open.
     RecordedCall(CallService service, Caller caller, Message request, Duration timeout) {
-        listener = service.open(Method.of(request), caller, OptionalLong.of(timeout.toNanos()), this);
-        listener.request(request.toByteArray());
+        this(service, caller, Method.of(request), request.toByteArray(), timeout);
+    }
+
+    RecordedCall(CallService service, Caller caller, Method method, byte[] request, Duration timeout) {
+        listener = service.open(method, caller, OptionalLong.of(timeout.toNanos()), this);
+        listener.request(request);
     }
 
     /// A further request on a stream.
     void request(Message request) {
         listener.request(request.toByteArray());
+    }
+
+    void halfClose() {
+        listener.halfClose();
     }
 
     void cancel() {

@@ -9,8 +9,12 @@ import io.trijet.grpc.wire.Message;
 import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A push consumer works on one message while another consumer of its group keeps asking for messages.
@@ -241,5 +245,39 @@ final class RenewalsTest {
 
         assertRedelivered(worker::heartbeat, 0, 3, 1);
         assertThat(cluster.count(BrokerMetric.POP_RELEASED)).isEqualTo(1);
+    }
+
+    @Test
+    void a_release_is_repeated_if_the_leader_dies_with_it() {
+        var worker = workerAt(1).withStream();
+        receiveOne(worker);
+        cluster.node(0).machine().pause();
+
+        worker.terminate();
+        cluster.pass(Duration.ofMillis(20));
+        cluster.node(0).machine().kill();
+
+        assertRedelivered(() -> {}, 0, 5, 2);
+    }
+
+    @Test
+    @Tag("long")
+    void more_messages_than_can_be_released_at_once_all_come_again() {
+        rival.send(Stream.generate(() -> rival.message(SimulatedGrpcCluster.TOPIC, _ -> {}))
+                .limit(700)
+                .toList());
+        var worker = workerAt(1).withStream();
+        var held = receiveAll(worker);
+
+        worker.terminate();
+        cluster.pass(Duration.ofSeconds(3));
+
+        assertThat(receiveAll(rival)).hasSize(700).hasSameElementsAs(held);
+    }
+
+    private static List<String> receiveAll(TestClient consumer) {
+        var all = new ArrayList<Message>();
+        for (var more = consumer.receive(); !more.isEmpty(); more = consumer.receive()) all.addAll(more);
+        return all.stream().map(each -> each.getBody().toStringUtf8()).toList();
     }
 }

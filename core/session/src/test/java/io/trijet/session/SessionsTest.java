@@ -23,6 +23,7 @@ import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.session.call.Method;
 import io.trijet.session.call.Times;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.AccessMode;
@@ -217,5 +218,33 @@ final class SessionsTest {
         assertThat(FileDescriptorProto.parseFrom(files.getFileDescriptorProto(0))
                         .getDependencyCount())
                 .isEqualTo(files.getFileDescriptorProtoCount() - 1);
+    }
+
+    @Test
+    void a_node_that_stops_serving_reports_it_to_health_watchers() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var client = new TestClient(cluster, 1, "client");
+        var watch = client.begin(
+                Method.WATCH, HealthCheckRequest.getDefaultInstance().toByteArray());
+        cluster.pass(Duration.ofSeconds(3));
+
+        cluster.node(1).broker().drain(() -> {});
+        cluster.pass(Duration.ofSeconds(3));
+
+        assertThat(watch.received(HealthCheckResponse.class))
+                .extracting(each -> each.getStatus().name())
+                .containsExactly("SERVING", "NOT_SERVING");
+    }
+
+    @Test
+    void a_client_that_closes_its_side_of_its_stream_is_unregistered() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var stream = new TestClient(cluster, 1, "client").stream(TestClient.consumer(ClientType.PUSH_CONSUMER));
+        assertThat(cluster.clients(1)).containsExactly("client");
+
+        stream.halfClose();
+
+        assertThat(cluster.clients(1)).isEmpty();
+        assertThat(stream.isEnded()).isTrue();
     }
 }

@@ -34,6 +34,7 @@ import io.trijet.grpc.wire.SystemProperties;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.GrpcClientConnection;
+import io.trijet.session.call.Method;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
 import java.time.Duration;
@@ -77,6 +78,10 @@ final class TestClient {
     /// Does not wait for the answer.
     RecordedCall begin(com.google.protobuf.Message request, Duration timeout) {
         return new RecordedCall(cluster.node(node).service(), caller, request, timeout);
+    }
+
+    RecordedCall begin(Method method, byte[] request) {
+        return new RecordedCall(cluster.node(node).service(), caller, method, request, Duration.ofMinutes(1));
     }
 
     <A> A call(com.google.protobuf.Message request, Class<A> type) {

@@ -4,6 +4,7 @@ package io.trijet.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.Address;
 import io.trijet.protocol.config.ConfigText;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Configuration files of RocketMQ, read by a node or converted.
 class RocketFilesTest {
@@ -149,5 +152,14 @@ class RocketFilesTest {
         assertThatThrownBy(() -> new ConfigCommand().convert(file, Optional.empty()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("broker.conf is not UTF-8: convert it first");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1, 10.0.0.1:10921", "fd00::1, [fd00::1]:10921"})
+    void a_bind_address_keeps_the_listen_port(String host, String address, @TempDir Path directory) throws Exception {
+        var file = converted("brokerName = broker-a\nbindAddress = " + host + "\nlistenPort = 10921\n");
+
+        assertThat(ServerConfig.of(loaded(file, directory), "c").listening().broker())
+                .isEqualTo(Address.parse(address));
     }
 }

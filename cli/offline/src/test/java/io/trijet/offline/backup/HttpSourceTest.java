@@ -127,4 +127,15 @@ class HttpSourceTest {
         answer(led, "/v1/backup/end", "{\"safeEnd\":900}");
         assertThat(source(Duration.ZERO, led).confirmedEnd("broker-a")).hasValue(900);
     }
+
+    @Test
+    void a_node_that_has_no_checkpoint_yet_is_passed_over() throws Exception {
+        var young = node("n0", "c1", 900);
+        answer(young, "/v1/backup/checkpoint", "");
+        var old = node("n1", "c1", 900);
+        answer(old, "/v1/backup/checkpoint", "\0\0\0\0\0\0\0\7state");
+
+        assertThat(source(Duration.ZERO, young, old).state("broker-a").position())
+                .isEqualTo(7);
+    }
 }

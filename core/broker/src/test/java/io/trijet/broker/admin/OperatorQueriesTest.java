@@ -8,16 +8,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.broker.log.QueuePlace;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.GroupActivity;
+import io.trijet.protocol.body.GroupMembers;
+import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.message.TagHash;
+import io.trijet.storage.index.QueueKey;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,5 +163,108 @@ final class OperatorQueriesTest {
         for (int i = 0; i < 50; i++) world.sendBatch("T", 0, "x ".repeat(100).split(" ", -1));
         world.settle();
         assertThat(offsets(searchByTag("a", 32, 0, Long.MAX_VALUE))).containsExactly(4L, 2L, 0L);
+    }
+
+    @Test
+    void a_search_by_tag_that_meets_a_corrupt_message_fails_and_does_not_block_the_next_one() {
+        assertThat(world.leader().rot("hello")).isTrue();
+
+        for (int i = 0; i < 2; i++)
+            assertThat(searchByTag("a", 10, 0, Long.MAX_VALUE).remark()).startsWith("the search by tag failed");
+    }
+
+    @Test
+    void a_group_without_members_is_still_listed_for_the_topics_that_it_has_consumed() {
+        consumer.hangUp();
+        world.settle();
+
+        assertThat(groupsOf("T")).containsExactly("g");
+        assertThat(groupsOf("other")).isEmpty();
+    }
+
+    private List<String> groupsOf(String topic) {
+        var answer = world.ask(
+                world.leader(), world.connect(), RequestCode.QUERY_TOPIC_CONSUME_BY_WHO, Fields.of("topic", topic));
+        return NameList.fromJson("groupList", Json.read(answer.body())).names();
+    }
+
+    @Test
+    void a_consume_queue_says_that_the_filter_of_an_absent_group_is_unknown() {
+        var queue = Fields.builder()
+                .add("topic", "T")
+                .add("queueId", 0)
+                .add("index", 0)
+                .add("count", 1)
+                .add("consumerGroup", "absent");
+
+        assertThat(body(RequestCode.QUERY_CONSUME_QUEUE, queue).text("filterData", ""))
+                .startsWith("no member of group absent");
+    }
+
+    @Test
+    void producers_are_listed_by_group_with_their_host() {
+        var groups = body(RequestCode.GET_ALL_PRODUCER_INFO, Fields.builder())
+                .object("data")
+                .orElseThrow();
+
+        assertThat(groups.objects("CLIENT_INNER_PRODUCER"))
+                .extracting(each -> each.text("clientId", "") + "@" + each.text("remoteIP", ""))
+                .containsExactly("c1@" + consumer.remote().host());
+    }
+
+    private JsonObject askForConsole(int code) {
+        var answers = new ArrayList<Optional<Frame>>();
+        world.leader()
+                .broker()
+                .requests()
+                .askMember(
+                        world.leader().machine.id(), ConsumerWorld.SHARD, code, Fields.of("group", "g"), answers::add);
+        world.settle();
+        return Json.readObject(answers.getFirst().orElseThrow().body());
+    }
+
+    @Test
+    void each_member_of_a_group_is_listed_with_its_own_subscription() {
+        world.heartbeat(world.leader(), world.connect(), "c2", "g", "T", "b");
+
+        var found = GroupMembers.fromJson(askForConsole(RequestCode.GET_GROUP_MEMBERS));
+
+        assertThat(found.members())
+                .extracting(each -> each.connection().clientId() + ":"
+                        + each.registration().subscriptions().getFirst().expression())
+                .containsExactlyInAnyOrder("c1:a", "c2:b");
+    }
+
+    @Test
+    void a_queue_names_the_consumer_that_pulled_it_last() {
+        var activity = GroupActivity.fromJson(askForConsole(RequestCode.GET_GROUP_ACTIVITY));
+
+        assertThat(activity.queues())
+                .filteredOn(queue -> queue.topic().equals("T"))
+                .singleElement()
+                .satisfies(queue -> {
+                    assertThat(queue.reader()).isEqualTo(consumer.remote().toString());
+                    assertThat(queue.readMillisAgo()).isBetween(2_000L, 2_100L);
+                    assertThat(queue.lockOwner()).isEmpty();
+                });
+    }
+
+    @Test
+    void queue_offsets_are_located_in_the_log_and_the_queues_end_after_its_last_message() {
+        var stored = messages(ask(RequestCode.PULL_MESSAGE, pull("tools", "T", 0, 0, 4, 0, "*", 0)));
+        var queue = new QueueKey("T", 0);
+        var found = new ArrayList<Long>();
+
+        world.leader()
+                .broker()
+                .positions(
+                        ConsumerWorld.SHARD,
+                        List.of(new QueuePlace(queue, 2), new QueuePlace(queue, 5)),
+                        found::addAll);
+        world.settle();
+
+        assertThat(found.get(0))
+                .isStrictlyBetween(stored.get(1).physicalOffset(), stored.get(2).physicalOffset());
+        assertThat(found.get(1)).isGreaterThan(stored.get(4).physicalOffset());
     }
 }

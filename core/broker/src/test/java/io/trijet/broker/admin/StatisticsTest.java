@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.DayTraffic;
 import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
@@ -144,5 +146,29 @@ final class StatisticsTest {
                 RequestCode.GET_CONSUME_STATS,
                 Fields.builder().add("consumerGroup", "g").build());
         assertThat(ConsumeStats.fromJson(Json.read(group.body())).consumeTps()).isEqualTo(1.0);
+    }
+
+    @Test
+    void the_traffic_of_the_day_is_summed_by_topic_and_by_group() {
+        var day = DayTraffic.fromJson(
+                Json.read(ask(RequestCode.GET_DAY_TRAFFIC, Fields.NONE).body()));
+
+        assertThat(day.topics())
+                .extracting(row -> row.name() + "=" + row.messages())
+                .startsWith("T=10");
+        assertThat(day.consumers())
+                .extracting(row -> row.name() + "=" + row.messages())
+                .containsExactly("g=10");
+    }
+
+    @Test
+    void a_small_table_keeps_its_figures_while_others_fill_the_memory_for_statistics() {
+        var memory = world.leader().machine.environment().memory();
+        memory.open(MemoryShare.STATISTICS).set(memory.limitBytes(MemoryShare.STATISTICS));
+
+        world.send("other", 0, "hello");
+        world.world.runFor(20 * ConsumerWorld.SECOND);
+
+        assertThat(today("T")).isEqualTo(10);
     }
 }

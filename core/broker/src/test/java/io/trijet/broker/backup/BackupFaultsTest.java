@@ -4,6 +4,7 @@ package io.trijet.broker.backup;
 import static io.trijet.broker.backup.CopiedCluster.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
@@ -22,6 +23,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Backups on a disk that is full, damaged, or whose machine dies in any call: what was whole stays whole, and the next
@@ -177,13 +180,17 @@ class BackupFaultsTest {
         scene.assertNextRunCompletes();
     }
 
-    @Test
-    void a_restore_that_dies_in_any_call_is_done_again() throws Exception {
+    private static NodeConfig restoredNode() {
         var member = new NodeConfig.Member(
                 new NodeId("n0"), new Address("127.0.0.1", 10_911), new Address("127.0.0.1", 9876));
         var settings = NodeConfig.Settings.defaults(StorageConfig.withSegments(CLUSTER.segmentBytes()), FlushMode.SYNC);
-        var config = new NodeConfig(
+        return new NodeConfig(
                 "shop", "c2", member.node(), List.of(member), CLUSTER.shards(), ReplicationMode.RAFT, settings);
+    }
+
+    @Test
+    void a_restore_that_dies_in_any_call_is_done_again() throws Exception {
+        var config = restoredNode();
         for (int call = 0; ; call++) {
             var scene = new Scene(call);
             scene.backUp();
@@ -220,5 +227,79 @@ class BackupFaultsTest {
             if (node.isUp()) throw e;
         }
         return node.isUp();
+    }
+
+    @Test
+    void a_backup_whose_log_cannot_be_flushed_fails_and_leaves_the_one_before() throws Exception {
+        var scene = new Scene(1);
+        scene.backUp();
+        var before = scene.wholeEnd();
+        scene.again();
+        scene.cluster.grow(MORE);
+        scene.disk().faults().failFsyncs(file -> file.endsWith("00000000000000016384"), Integer.MAX_VALUE);
+
+        assertThatThrownBy(scene::backUp).isInstanceOf(IOException.class).hasMessageContaining("Input/output error");
+
+        scene.again();
+        assertThat(BackupManifest.read(scene.disk())
+                        .map(manifest -> manifest.shards().getFirst().end()))
+                .isEqualTo(before);
+        scene.assertNextRunCompletes();
+    }
+
+    @Test
+    void a_restore_names_the_corrupt_file_of_its_backup() throws Exception {
+        var scene = new Scene(1);
+        scene.backUp();
+        scene.segments().rot("00000000000000004096", 700, 3);
+
+        assertThatThrownBy(
+                        () -> restores(scene.disk(), restoredNode(), scene, CommandMachine.start(scene.world, "new")))
+                .hasMessageContainingAll("is corrupt at position 4608", "00000000000000004096", "use another backup");
+    }
+
+    @Test
+    void a_restore_names_the_checkpoint_that_its_backup_lacks() throws Exception {
+        var scene = new Scene(1);
+        scene.cluster.deleteBelow(4096);
+        scene.backUp();
+        var shard = scene.disk().directory("group-0");
+        shard.names().stream().filter(name -> name.startsWith("state")).forEach(shard::delete);
+
+        assertThatThrownBy(
+                        () -> restores(scene.disk(), restoredNode(), scene, CommandMachine.start(scene.world, "new")))
+                .hasMessageContaining("the backup lacks file group-0/state");
+    }
+
+    /// A segment whose preallocation has failed is created anew, so not every failure ends the restore.
+    @Test
+    @Tag("long")
+    void a_restore_with_a_failed_fsync_fails_or_survives_a_power_cut() throws Exception {
+        var scene = new Scene(1);
+        scene.backUp();
+        for (int failing = 1; ; failing++) {
+            var node = CommandMachine.start(scene.world, "new");
+            var left = new AtomicInteger(failing);
+            node.disk().faults().failFsyncs(_ -> left.decrementAndGet() == 0, 1);
+
+            var thrown = catchThrowable(() -> restores(scene.disk(), restoredNode(), scene, node));
+
+            node.cutPower();
+            if (left.get() > 0) {
+                assertThat(thrown).isNull();
+                assertThat(failing).isGreaterThan(5);
+                return;
+            }
+            if (thrown != null) {
+                assertThat(thrown).as("fsync %d", failing).hasStackTraceContaining("Input/output error");
+                continue;
+            }
+            node.start();
+            var report = LogInspection.verify(DataDirectory.shard(node.disk(), 0), CLUSTER.segmentBytes());
+            assertThat(report.damage()).isEmpty();
+            assertThat(report.end().position())
+                    .as("fsync %d", failing)
+                    .isEqualTo(scene.cluster.end().position());
+        }
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.broker.forming;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Address;
@@ -265,5 +266,14 @@ class ClusterFormingTest {
             if (machine.node.isUp() && machine.votes())
                 voted.computeIfAbsent(machine.initial().toString(), _ -> new HashSet<>())
                         .add(machine.directoryId());
+    }
+
+    @Test
+    void a_directory_that_is_not_formatted_takes_no_part() {
+        formatted(3);
+        var machine = machines.getFirst();
+        machine.node = new SimulatedNode(world, network, machine.id);
+
+        assertThatThrownBy(() -> machine.forming(machine.node.start())).hasMessageContaining("run 'trijet format'");
     }
 }

@@ -20,6 +20,7 @@ import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.protocol.json.Json;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -151,5 +152,20 @@ final class QueueLocksTest {
         var unknown = new QueueLockRequest("unknown", "c1", List.of(new MessageQueue("T", SHARD, 0)));
         var answer = world.ask(world.leader(), line, RequestCode.LOCK_BATCH_MQ, Fields.NONE, unknown.encode());
         assertThat(answer.code()).isEqualTo(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);
+    }
+
+    /// The renewal times are purged when there are more than `LockRenewals.MIN_KEPT`.
+    @Test
+    void owners_keep_their_queues_when_over_a_thousand_are_locked() {
+        world.createTopic("T", LockRenewals.MIN_KEPT.standard());
+        world.createTopic("U", 1);
+        world.world.runFor(70 * ConsumerWorld.SECOND);
+        for (int from = 0; from < LockRenewals.MIN_KEPT.standard(); from += 256)
+            assertThat(lock("c1", IntStream.range(from, from + 256).toArray())).hasSize(256);
+        var more = new QueueLockRequest("g", "c1", List.of(new MessageQueue("U", SHARD, 0)));
+
+        world.ask(world.leader(), line, RequestCode.LOCK_BATCH_MQ, Fields.NONE, more.encode());
+
+        assertThat(lock("c2", 0, 1, 2)).isEmpty();
     }
 }

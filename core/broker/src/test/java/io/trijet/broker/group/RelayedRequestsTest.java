@@ -8,12 +8,19 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.Assignment;
+import io.trijet.protocol.body.AssignmentQuery;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
+import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.RequestModeSetting;
 import io.trijet.protocol.json.Json;
+import io.trijet.protocol.name.Language;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,5 +184,48 @@ final class RelayedRequestsTest {
                 RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
                 Fields.NONE,
                 GroupConfig.named(name).encode());
+    }
+
+    @Test
+    void an_answer_that_arrives_on_another_event_loop_is_copied_before_its_buffer_is_reused() {
+        int asked = askInfo("c1");
+        world.world.runFor(SECOND);
+        var buffer = ConsumerWorld.bytes("mine");
+        int opaque = consumer.pushes().getFirst().opaque();
+        var answer = new Frame(
+                HeaderEncoding.JSON,
+                0,
+                Language.JAVA,
+                FrameCodec.VERSION,
+                opaque,
+                Frame.RESPONSE,
+                null,
+                Fields.NONE,
+                buffer);
+
+        world.leader().machine.lane("another").post(() -> {
+            world.leader().broker().handle(answer, consumer);
+            buffer.fill((byte) 0);
+        });
+        world.world.runFor(SECOND);
+
+        assertThat(ConsumerWorld.text(tool.answer(asked).orElseThrow().body())).isEqualTo("mine");
+    }
+
+    @Test
+    void a_consumer_is_assigned_whole_broker_names_while_its_group_is_set_to_pop() {
+        assertThat(assignedIn(Assignment.RequestMode.POP)).containsExactly("POP -1");
+        assertThat(assignedIn(Assignment.RequestMode.PULL)).containsExactly("PULL 0", "PULL 1", "PULL 2", "PULL 3");
+    }
+
+    private List<String> assignedIn(Assignment.RequestMode mode) {
+        var setting = new RequestModeSetting("T", "g", mode, 0);
+        world.ask(world.leader(), tool, RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
+        var query = new AssignmentQuery("T", "g", "c1", "AVG", MessageModel.CLUSTERING);
+        var answer = world.ask(world.leader(), consumer, RequestCode.QUERY_ASSIGNMENT, Fields.NONE, query.encode());
+        return Json.readObject(answer.body()).objects("messageQueueAssignments").stream()
+                .map(each -> each.text("mode", "") + " "
+                        + each.object("messageQueue").orElseThrow().integer("queueId", 0))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.Environment;
@@ -104,5 +105,15 @@ final class NodeDirectoryTest {
         }
         assertThat(DataDirectory.identity(machine.disk()).orElseThrow().shards())
                 .containsExactly("broker-a", "broker-b", "broker-c");
+    }
+
+    @Test
+    void no_shard_is_added_to_a_directory_that_has_lost_its_identity() {
+        inProcess(environment -> new NodeDirectory(config(), environment).format(() -> {}));
+        machine.disk().delete("VERSION");
+        var directory = new NodeDirectory(config(), machine.start());
+
+        assertThatThrownBy(() -> directory.add("broker-c", 2)).hasMessageContaining("no longer formatted");
+        assertThat(machine.disk().directories()).doesNotContain("group-2");
     }
 }

@@ -76,4 +76,18 @@ final class PopMemoryTest {
             assertThat(ConsumerWorld.messages(consumer.line().answer(pop).orElseThrow()))
                     .hasSize(1);
     }
+
+    @Test
+    void a_pop_is_rejected_without_taking_a_message_while_even_the_overdraft_is_spent() {
+        world.send("T", 0, "m");
+        var consumer = new PoppingClient(world, "g");
+        var others = memory.open(MemoryShare.REQUESTS);
+        others.set(memory.limitBytes(MemoryShare.REQUESTS) + PopMemory.OVERDRAFT_BYTES + 1);
+
+        assertThat(consumer.pop(consumer.request("T")).code()).isEqualTo(ResponseCode.POLLING_FULL);
+        assertThat(world.leader().count(BrokerMetric.PULLS_TOO_MANY)).isOne();
+
+        others.set(0);
+        assertThat(consumer.popBodies("T")).containsExactly("m");
+    }
 }

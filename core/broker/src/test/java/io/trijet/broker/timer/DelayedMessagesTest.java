@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -303,5 +304,38 @@ final class DelayedMessagesTest {
         world.postSend(world.leader(), world.connect(), "T", 0, "too late", delay(4 * DAY_MILLIS));
         world.world.runFor(SECOND);
         assertThat(world.leader().count(BrokerMetric.SENDS_REFUSED_DELAYED)).isEqualTo(1);
+    }
+
+    @Test
+    void a_corrupt_message_holds_up_no_other_and_comes_once_it_is_repaired() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        world.createTopic("T", 1);
+        world.send("T", 0, "corrupt at first", delay(3_000));
+        world.send("T", 0, "sound", delay(3_000));
+        world.settle();
+
+        assertThat(world.leader().rot("corrupt at first")).isTrue();
+        world.world.runFor(20 * SECOND);
+
+        assertThat(texts(world)).containsExactly("sound", "corrupt at first");
+    }
+
+    @Test
+    @Tag("long")
+    void thousands_of_waiting_messages_outlive_their_log_and_come_once() {
+        var world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, DelayedMessagesTest::keepingLittle);
+        world.createTopic("T", 1);
+        var sent = IntStream.range(0, 2_100).mapToObj(i -> "m" + i).toList();
+        for (var body : sent) world.send("T", 0, body, delay(200_000));
+        for (int i = 0; i < 70; i++) {
+            world.send("other", 0, "x".repeat(100_000));
+            world.world.runFor(SECOND);
+        }
+        assertThat(world.leader().count(BrokerMetric.LOG_BYTES_DELETED)).isGreaterThan(1 << 20);
+
+        world.world.runFor(150 * SECOND);
+
+        assertThat(texts(world).stream().sorted().toList())
+                .isEqualTo(sent.stream().sorted().toList());
     }
 }

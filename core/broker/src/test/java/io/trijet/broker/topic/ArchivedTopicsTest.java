@@ -12,6 +12,7 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
@@ -21,11 +22,15 @@ import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import io.trijet.world.SimulatedArchive;
+import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A topic that is kept for a month, on nodes that keep an hour of log and as little of the topic as they can: an
 /// archive has the rest.
@@ -284,5 +289,95 @@ final class ArchivedTopicsTest {
                         .map(message -> MessageCodec.queueOffset(message, 0)))
                 .hasSize(audit.size())
                 .isSorted();
+    }
+
+    /// No read has brought the messages into the node's cache before.
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(strings = {"id", "tag", "page"})
+    void the_first_query_for_an_archived_message_waits_for_it(String by) {
+        var sent = world.send("audit", 0, "oldest", "TAGS\u0001rare\u0002");
+        archive(4);
+        long offset =
+                MessageId.parse(String.valueOf(sent.fields().get("msgId"))).physicalOffset();
+        var tag = Fields.of(
+                "topic",
+                "audit",
+                "key",
+                "rare",
+                "indexType",
+                "T",
+                "maxNum",
+                "1",
+                "beginTimestamp",
+                "0",
+                "endTimestamp",
+                Long.toString(Long.MAX_VALUE));
+
+        var found = switch (by) {
+            case "id" ->
+                world.ask(
+                                world.leader(),
+                                line,
+                                RequestCode.VIEW_MESSAGE_BY_ID,
+                                Fields.of("offset", Long.toString(offset)))
+                        .body();
+            case "tag" ->
+                world.ask(world.leader(), line, RequestCode.QUERY_MESSAGE, tag).body();
+            default -> firstOfPage();
+        };
+
+        assertThat(MessageCodec.decodeAll(found).stream().map(ConsumerWorld::text))
+                .containsExactly("oldest");
+    }
+
+    private MemorySegment firstOfPage() {
+        var pages = new ArrayList<QueuePage>();
+        var wanted = new QueuePage.Wanted(new QueueKey("audit", 0), new QueuePage.Start.Offset(0), false, 1);
+        world.leader().broker().queuePage("broker-a", wanted, pages::add);
+        world.settle();
+        return pages.getFirst().messages().getFirst();
+    }
+
+    @Test
+    @Tag("long")
+    void searches_that_fail_while_the_archive_is_down_leave_room_for_later_ones() {
+        archive(4);
+        archive.breakDown(60 * SECOND);
+        var search = Fields.of(
+                "topic",
+                "audit",
+                "key",
+                "n1",
+                "maxNum",
+                "1",
+                "beginTimestamp",
+                "0",
+                "endTimestamp",
+                Long.toString(Long.MAX_VALUE));
+        for (int i = 0; i < 40; i++)
+            assertThat(world.ask(world.leader(), line, RequestCode.QUERY_MESSAGE, search)
+                            .remark())
+                    .contains("the archive is down");
+
+        world.world.runFor(90 * SECOND);
+
+        assertThat(withKey("n1")).containsExactly(audit.get(1));
+    }
+
+    @Test
+    @Tag("long")
+    void a_failed_fsync_of_a_downloaded_index_stops_the_node_and_loses_nothing() {
+        var follower = world.node(world.node(2).leads() ? 1 : 2);
+        var failures = new ArrayList<Throwable>();
+        follower.machine.whenFailed(failures::add);
+        follower.machine.disk().faults().failFsyncs(file -> file.endsWith("kept/indexing"), 1);
+
+        for (int hour = 0; hour < 4 && failures.isEmpty(); hour++) writeForAnHour();
+
+        assertThat(failures).singleElement().isInstanceOf(UncheckedIOException.class);
+        follower.start();
+        world.world.runFor(30 * SECOND);
+        assertAllIsRead();
     }
 }

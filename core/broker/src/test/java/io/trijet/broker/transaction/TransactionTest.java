@@ -317,4 +317,34 @@ class TransactionTest {
         assertThat(new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(30), 16).producerWait())
                 .isEqualTo(Duration.ofHours(1));
     }
+
+    @Test
+    void a_half_message_that_cannot_be_repaired_is_given_up_once_and_holds_up_no_other() {
+        var limits = new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(5), 3);
+        world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, settings -> settings.with(limits));
+        world.createTopic("orders", 1);
+        producer(world.leader());
+        world.send("orders", 0, "the corrupt order", half("k1"));
+        world.send("orders", 0, "the sound order", half("k2"));
+        world.settle();
+
+        assertThat(world.leader().rot("the corrupt order")).isTrue();
+        world.world.runFor(60 * ConsumerWorld.SECOND);
+
+        assertThat(world.leader().count(BrokerMetric.TRANSACTIONS_UNDECIDED)).isEqualTo(2);
+        assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).containsExactly("the sound order");
+        assertThat(delivered("orders")).isEmpty();
+    }
+
+    /// Otherwise a check that nobody receives would count.
+    @Test
+    void no_producer_counts_as_connected_before_the_first_shard_has_reported_any() {
+        world.send("orders", 0, "order");
+        var pull = ConsumerWorld.pull("g", "orders", 0, 0, 4, 0, "*", 0);
+        var message = ConsumerWorld.messages(world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, pull))
+                .getFirst();
+
+        assertThat(new ProducerCheckRelay(world.leader().lane()).hasProducer(message))
+                .isFalse();
+    }
 }

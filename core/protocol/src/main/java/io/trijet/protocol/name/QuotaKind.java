@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 ///
 /// A quota is a replicated setting: `quota-in` = `1000/s`. `parse` reads what `text` writes.
 public enum QuotaKind {
-    MESSAGES_IN("in", Unit.MESSAGES_A_SECOND, "messages sent"),
-    BYTES_IN("in-bytes", Unit.BYTES_A_SECOND, "their bodies"),
-    MESSAGES_OUT("out", Unit.MESSAGES_A_SECOND, "messages received; an empty response counts as one"),
-    BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND, "their bytes, with properties"),
-    CONNECTIONS("connections", Unit.COUNT, "connections that send or receive");
+    MESSAGES_IN("in", Unit.MESSAGES_A_SECOND),
+    BYTES_IN("in-bytes", Unit.BYTES_A_SECOND),
+    /// An empty response counts as one message.
+    MESSAGES_OUT("out", Unit.MESSAGES_A_SECOND),
+    BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND),
+    CONNECTIONS("connections", Unit.COUNT);
 
     /// Unit of a quota's value.
     public enum Unit {
@@ -38,12 +39,10 @@ public enum QuotaKind {
 
     private final String option;
     private final Unit unit;
-    private final String meaning;
 
-    QuotaKind(String option, Unit unit, String meaning) {
+    QuotaKind(String option, Unit unit) {
         this.option = option;
         this.unit = unit;
-        this.meaning = meaning;
     }
 
     /// Its name on the command line, without dashes.
@@ -54,10 +53,6 @@ public enum QuotaKind {
     /// Its key in the replicated settings.
     public String key() {
         return "quota-" + option;
-    }
-
-    public String meaning() {
-        return meaning;
     }
 
     /// Whether it limits so much a second, not so many at a time.

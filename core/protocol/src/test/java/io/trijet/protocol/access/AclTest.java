@@ -2,6 +2,7 @@
 package io.trijet.protocol.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.protocol.body.AclInfo;
 import java.util.EnumSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Order in which policies decide, as in RocketMQ's `AclAuthorizationHandler`.
 final class AclTest {
@@ -111,5 +113,12 @@ final class AclTest {
         var pattern = ResourcePattern.of("Topic:a*").orElseThrow();
         assertThat(allows(after.without(pattern, true), "apples", Action.PUB)).isTrue();
         assertThat(allows(after.without(pattern, false), "apples", Action.PUB)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "10.1.0.0/33", "10.1.0.0/-1", "10.1.*.*"})
+    void a_malformed_source_is_rejected(String source) {
+        assertThatThrownBy(() -> AclInfo.entry("*", List.of("Pub"), List.of(source), "Allow"))
+                .hasMessageContaining("a source must be an IP address");
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.name.ClientVersion;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
@@ -25,6 +27,7 @@ import org.apache.rocketmq.remoting.protocol.body.BrokerStatsData;
 import org.apache.rocketmq.remoting.protocol.body.CheckClientRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.ConsumeStatsList;
 import org.apache.rocketmq.remoting.protocol.body.ConsumerConnection;
+import org.apache.rocketmq.remoting.protocol.body.ConsumerRunningInfo;
 import org.apache.rocketmq.remoting.protocol.body.GroupList;
 import org.apache.rocketmq.remoting.protocol.body.HARuntimeInfo;
 import org.apache.rocketmq.remoting.protocol.body.KVTable;
@@ -431,5 +434,28 @@ final class BodiesTest {
                 .isInstanceOf(MalformedJsonException.class)
                 .hasMessageContaining("CLUSTERING")
                 .hasMessageContaining("was 3");
+    }
+
+    @Test
+    void an_exponential_retry_policy_is_read_officially() {
+        var read = official(
+                        new io.trijet.protocol.body.GroupRetryPolicy.Exponential(100, 9_000, 3), GroupRetryPolicy.class)
+                .getRetryPolicy();
+
+        assertThat(IntStream.of(0, 1, 9).mapToObj(read::nextDelayDuration)).containsExactly(100L, 300L, 9_000L);
+    }
+
+    @Test
+    void the_version_of_a_version_5_consumer_is_read_officially() {
+        var consumer = new ConsumerRegistration(
+                "g",
+                ConsumeType.CONSUME_PASSIVELY,
+                MessageModel.CLUSTERING,
+                ConsumeFrom.CONSUME_FROM_LAST_OFFSET,
+                List.of());
+        var info = new RunningInfo(consumer, ClientVersion.number("5.0.8"), false, 1, Optional.empty());
+
+        assertThat(official(info, ConsumerRunningInfo.class).getProperties())
+                .containsEntry(ConsumerRunningInfo.PROP_CLIENT_VERSION, "V5_0_8");
     }
 }

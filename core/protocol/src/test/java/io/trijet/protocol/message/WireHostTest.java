@@ -64,4 +64,13 @@ final class WireHostTest {
         var id = ids.next(now);
         assertThat(MessageClientIDSetter.getIPStrFromID(id)).isEqualTo("10.0.0.9");
     }
+
+    @Test
+    void two_spellings_of_an_address_are_the_same_host() {
+        var host = WireHost.of(new Address("fd00::1", 1));
+
+        assertThat(WireHost.of(new Address("fd00:0:0:0:0:0:0:1", 1)))
+                .isEqualTo(host)
+                .hasSameHashCodeAs(host);
+    }
 }

@@ -30,4 +30,12 @@ final class StatusesTest {
         assertThat(Statuses.of(Response.ok())).isEqualTo(Statuses.OK);
         assertThat(Statuses.of(new Result.Unknown("lost")).getCode()).isEqualTo(Code.PROXY_TIMEOUT);
     }
+
+    @Test
+    void a_result_that_only_carries_a_value_is_ok_and_has_no_remark() {
+        var result = new Result.Available(false, false);
+
+        assertThat(Statuses.of(result)).isEqualTo(Statuses.OK);
+        assertThat(result.remark()).isNull();
+    }
 }

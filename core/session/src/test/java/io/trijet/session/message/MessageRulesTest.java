@@ -92,4 +92,12 @@ final class MessageRulesTest {
         assertThat(codeOf(system -> system.addKeys("k\2TAGS\1t"))).isEqualTo(Code.ILLEGAL_MESSAGE_KEY);
         assertThat(codeOf(system -> system.setMessageGroup("g\2"))).isEqualTo(Code.ILLEGAL_MESSAGE_GROUP);
     }
+
+    @Test
+    void a_topic_with_an_illegal_name_is_rejected() {
+        var message = MessagesTest.sent(_ -> {}).toBuilder();
+        message.getTopicBuilder().setName("two words");
+
+        assertThat(codeOf(message.build())).isEqualTo(Code.ILLEGAL_TOPIC);
+    }
 }
