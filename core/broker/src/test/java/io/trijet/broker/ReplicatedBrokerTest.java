@@ -29,6 +29,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicatedBrokerTest {
     private TestCluster cluster = new TestCluster(ReplicationMode.SYNC, 3);
@@ -465,8 +467,9 @@ class ReplicatedBrokerTest {
                 .toString();
     }
 
-    @Test
-    void a_replica_that_has_indexed_what_rotted_below_the_leaders_log_keeps_its_state() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_replica_that_gives_up_a_rotted_range_needs_a_snapshot_only_for_kept_messages(boolean isKept) {
         cluster = new TestCluster(
                 ReplicationMode.SYNC,
                 3,
@@ -474,6 +477,20 @@ class ReplicatedBrokerTest {
         var client = started();
         var follower = cluster.node(1);
         var body = "x".repeat(100_000);
+
+        var topic = Fields.of(
+                "topic",
+                "T",
+                "readQueueNums",
+                "1",
+                "writeQueueNums",
+                "1",
+                "perm",
+                "6",
+                "attributes",
+                isKept ? "+reserve.time=720" : "");
+        assertThat(client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic).code())
+                .isZero();
         client.sendMessage("T", "the oldest message");
         for (int i = 0; i < 18; i++) client.sendMessage("T", body);
         cluster.pass(Duration.ofSeconds(5));
@@ -494,12 +511,15 @@ class ReplicatedBrokerTest {
 
         assertThat(follower.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
                 .isOne();
-        assertThat(follower.machine.meter().count(ReplicationMetric.RESEEDED)).isZero();
+        assertThat(follower.machine.meter().count(ReplicationMetric.RESEEDED)).isEqualTo(isKept ? 1 : 0);
         assertThat(follower.shard().damage()).isEmpty();
         assertThat(follower.shard().queues()).isEqualTo(cluster.node(0).shard().queues());
         follower.cutPower();
         follower.start();
         settle(1);
         assertThat(follower.shard().queues()).isEqualTo(cluster.node(0).shard().queues());
+        var pulled = new TestClient(cluster, follower)
+                .ask(RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", "T", 0, 0, 4, 0, "*", 0));
+        assertThat(ConsumerWorld.bodies(pulled).contains("the oldest message")).isEqualTo(isKept);
     }
 }

@@ -187,7 +187,7 @@ final class ShardAssembly {
 
         @Override
         public void failed(IOException why) {
-            stop(why);
+            throw new UncheckedIOException("the index of an archived file cannot be written", why);
         }
     }
 

@@ -22,7 +22,6 @@ import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import io.trijet.world.SimulatedArchive;
-import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -375,7 +374,7 @@ final class ArchivedTopicsTest {
 
         for (int hour = 0; hour < 4 && failures.isEmpty(); hour++) writeForAnHour();
 
-        assertThat(failures).singleElement().isInstanceOf(UncheckedIOException.class);
+        assertThat(failures).singleElement().asString().contains("the index of an archived file");
         follower.start();
         world.world.runFor(30 * SECOND);
         assertAllIsRead();

@@ -50,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -431,5 +432,44 @@ final class GrpcPortTest {
             assertThatThrownBy(() -> heartbeat(enforcing.connect())).hasMessageContaining("UNAVAILABLE");
             assertThat(enforcing.meter.count(ServerMetric.CLIENT_PLAIN_REFUSED)).isPositive();
         }
+    }
+
+    @Test
+    void a_receive_that_is_cancelled_while_it_waits_for_its_client_to_read_never_begins() throws Exception {
+        var client = rig.connect();
+        var unread = receive(client, 2);
+        await().atMost(PATIENCE).until(() -> arrived.size() == 2);
+        answer(2);
+        heartbeat(client);
+        var waiting = receive(client, 2);
+        awaitCount(ServerMetric.CLIENT_READING_PAUSED, Duration.ZERO);
+
+        waiting.getFirst().cancel("the consumer has left", null);
+        await().atMost(PATIENCE).until(() -> cutOff.get() == 1);
+        unread.forEach(call -> call.request(2));
+
+        await().atMost(PATIENCE).until(() -> !arrived.isEmpty());
+        answer(1);
+        waiting.getLast().request(2);
+        assertThat(heartbeat(client)).isEqualTo(Code.OK);
+        assertThat(arrived).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void of_two_clients_with_waiting_requests_only_the_one_that_holds_most_has_some_rejected() throws Exception {
+        int room = TransportRig.UNFINISHED_BYTES / 2 / GrpcConnection.WINDOW_BYTES;
+        var modest = send(rig.connect(), 5, LARGE);
+        await().atMost(PATIENCE).until(() -> arrived.size() == 2);
+
+        var greedy = send(rig.connect(), room + 10, LARGE);
+        awaitCount(ServerMetric.GRPC_CALLS_BUSY, Duration.ZERO);
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> {
+            answer(arrived.size());
+            return Stream.concat(modest.stream(), greedy.stream()).allMatch(Future::isDone);
+        });
+
+        assertThat(modest.stream().map(CompletableFuture::join)).containsOnly(Code.OK);
+        assertThat(greedy.stream().map(CompletableFuture::join)).containsOnly(Code.OK, Code.TOO_MANY_REQUESTS);
     }
 }

@@ -193,7 +193,7 @@ class ListenerTest {
             held.add(from);
         };
         var flooding = connect();
-        for (int opaque = 1; opaque <= 4; opaque++)
+        for (int opaque = 1; opaque <= 5; opaque++)
             flooding.getOutputStream().write(request(10, opaque == 3 ? 0 : Frame.ONE_WAY, opaque, "x", 0));
         awaitCount(ServerMetric.CLIENT_READING_PAUSED, 1);
         requireServed("polite");
@@ -208,7 +208,12 @@ class ListenerTest {
         connection.requestEnded(wholeWindow);
 
         assertThat(held.poll(60, TimeUnit.SECONDS)).isNotNull();
+        loops.group().next().submit(() -> {}).syncUninterruptibly();
         assertThat(received).containsExactly("request 1", "polite", "request 2", "request 4");
+
+        connection.requestEnded(wholeWindow);
+        assertThat(held.poll(60, TimeUnit.SECONDS)).isNotNull();
+        assertThat(received).endsWith("request 5");
     }
 
     /// A request as clients send it: `x` fills its header.
