@@ -54,6 +54,9 @@ final class FaultMix {
         var chosen = EnumSet.noneOf(Fault.class);
         for (var fault : Fault.values()) if (isDrawn(world, fault)) chosen.add(fault);
         if (!isRetentionShort) chosen.removeIf(fault -> fault == Fault.STAY_AWAY || fault.variesRetention());
+        // A disk is rolled back only while no other is corrupt, and nearly every seed would draw some corruption.
+        if (world.random("sound disks").nextInt(4) == 0)
+            chosen.removeIf(fault -> fault == Fault.ROT || fault.isLatent());
         apply(options, chosen);
         chosen.removeIf(fault -> !fault.fits(mode, flush));
         removeConflicts(chosen);

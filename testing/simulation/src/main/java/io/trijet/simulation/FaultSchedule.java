@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.replication.ReplicationMode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -94,7 +95,9 @@ final class FaultSchedule extends FaultSource {
                     MIRROR,
                     LIGHT_LOAD -> {}
             case PROMOTE -> {
-                if (chance.nextInt(3) == 0) injector.operator().promoteSomebody();
+                // In `async`, a promotion weakens the guarantees that the run can check.
+                if (cluster.plan().mode() == ReplicationMode.RAFT || chance.nextInt(3) == 0)
+                    injector.operator().promoteSomebody();
             }
         }
     }

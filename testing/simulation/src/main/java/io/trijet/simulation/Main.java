@@ -30,6 +30,9 @@ public final class Main implements Callable<Integer> {
     /// A suite of this size must have met every situation.
     static final int SEEDS_FOR_ALL_SITUATIONS = 200;
 
+    /// Some situations occur in one seed of a hundred, so such a suite goes on until it has met all, or has this size.
+    private static final int MAX_SEEDS_FOR_ALL_SITUATIONS = 1_000;
+
     /// Default of the virtual seconds with faults.
     static final int FAULT_SECONDS = 15;
 
@@ -175,8 +178,8 @@ public final class Main implements Callable<Integer> {
 
     private void runMany(RunOptions choice, long started) {
         var numbers = LongStream.iterate(firstSeed, number -> number + 1);
-        try (var runner =
-                new SeedRunner(minutes == null ? numbers.limit(Math.max(0, seeds)) : numbers, choice, threads)) {
+        if (minutes == null && !mustMeetAll(choice)) numbers = numbers.limit(Math.max(0, seeds));
+        try (var runner = new SeedRunner(numbers, choice, threads)) {
             if (reportAll(runner, choice, started)) reportMissing(choice);
             costs.add(runner.costs());
         }
@@ -185,7 +188,7 @@ public final class Main implements Callable<Integer> {
     /// Returns false if a failure ended the suite early.
     private boolean reportAll(SeedRunner runner, RunOptions choice, long started) {
         long forNanos = minutes == null ? 0 : minutes * 60L * RunPlan.SECOND;
-        for (long count = 1; count <= seeds || realNanos.getAsLong() - started < forNanos; count++) {
+        for (long count = 1; needs(count, choice) || realNanos.getAsLong() - started < forNanos; count++) {
             var result = runner.next();
             report(result, choice);
             if ((untilFailure && failed > 0) || hangs(result)) {
@@ -204,9 +207,21 @@ public final class Main implements Callable<Integer> {
                 .anyMatch(violation -> violation.check().equals(SeedRunner.HANG));
     }
 
-    private void reportMissing(RunOptions choice) {
+    private boolean needs(long seedCount, RunOptions choice) {
+        if (seedCount <= seeds) return true;
+        return mustMeetAll(choice)
+                && !untilFailure
+                && seedCount <= MAX_SEEDS_FOR_ALL_SITUATIONS
+                && !situations.missing(choice.mode()).isEmpty();
+    }
+
+    private boolean mustMeetAll(RunOptions choice) {
         boolean isWhole = choice.with().isEmpty() && choice.without().isEmpty() && faultSeconds >= FAULT_SECONDS;
-        boolean isLarge = seeds >= SEEDS_FOR_ALL_SITUATIONS && isWhole;
+        return seeds >= SEEDS_FOR_ALL_SITUATIONS && isWhole && choice.nodes().isEmpty();
+    }
+
+    private void reportMissing(RunOptions choice) {
+        boolean isLarge = mustMeetAll(choice);
         for (var missing : situations.missing(choice.mode())) {
             (isLarge ? out : err).println("never met: " + missing);
             if (isLarge) failed++;

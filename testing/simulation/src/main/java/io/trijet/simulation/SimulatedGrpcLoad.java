@@ -16,6 +16,7 @@ import io.trijet.simulation.checker.GroupLedger.Delivery;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.ReplicaContents;
 import io.trijet.simulation.checker.Violation;
+import io.trijet.world.SimulatedArchive;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -223,6 +224,7 @@ final class SimulatedGrpcLoad {
         if (!isPlanned) return;
         isFinishing = true;
         workers.forEach(GrpcWorker::finish);
+        cluster.theArchive().ifPresent(SimulatedArchive::heal);
 
         demands.demand("the version 5 producer finishes", WITHIN_NANOS, () -> !isSending);
         if (!hasWrongClocks()) {

@@ -104,7 +104,7 @@ final class SimulatedProducer extends SimulatedApplication {
     private void pause() {
         long nanos = sequence < easedFrom
                 ? plan.load().pauseNanos()
-                : plan.load().eased().pauseNanos();
+                : 2 * plan.load().eased().pauseNanos();
         world.after(chance.nextLong(2 * nanos), this::next);
     }
 

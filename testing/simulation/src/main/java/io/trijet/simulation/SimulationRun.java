@@ -62,7 +62,6 @@ final class SimulationRun {
     private final RecoveryWatcher recovered;
     private Optional<RunSummary> summary = Optional.empty();
     private long recoveries;
-    private long archiveHealedNanos;
 
     SimulationRun(World world, RunPlan plan) {
         this.world = world;
@@ -243,8 +242,7 @@ final class SimulationRun {
 
     /// The load ends, and replicas become equal.
     private void settle() {
-        cluster.theArchive().ifPresent(SimulatedArchive::heal);
-        archiveHealedNanos = world.nanos();
+
         burst.finish();
         fifo.finish();
         version5.endTransactions();
@@ -265,8 +263,9 @@ final class SimulationRun {
     }
 
     private void judge() {
-        // After a failure nobody asks the archive for a while.
-        if (cluster.theArchive().isPresent() && !plan.isLight()) world.runUntil(archiveHealedNanos + ARCHIVE_NANOS);
+        // Most files are archived while the load ends, so the archive fails until now. A node then pauses for a while.
+        cluster.theArchive().ifPresent(SimulatedArchive::heal);
+        if (cluster.theArchive().isPresent() && !plan.isLight()) world.runFor(ARCHIVE_NANOS);
         second.check();
         var contents = new FinalContents(cluster);
         contents.pull(load.queues(), demands, this::violated);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.trijet.replication.ReplicationMode;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -18,17 +16,10 @@ final class BackupSeedsTest {
                 .withNodes(1)
                 .withProducers(1)
                 .withConsumers(1);
-        for (var fault : Fault.values())
-            if (fault != Fault.BACKUP && fault != Fault.SECOND_CLUSTER) options = options.without(fault);
-        options = options.with(Fault.BACKUP).with(Fault.SECOND_CLUSTER);
-
-        var situations = new Situations();
-        for (long seed = 1; seed <= 6; seed++) {
-            var result = SimulationRun.of(seed, options);
-            assertThat(result.violations()).as("seed %d", seed).isEmpty();
-            situations.add(result.situations());
-        }
-        assertThat(situations.times(Situation.RESTORED_WITH_KEPT)).isPositive();
-        assertThat(situations.times(Situation.MESSAGES_ARCHIVED)).isPositive();
+        SeedSearch.assertPassUntilMet(
+                SeedSearch.only(options, Fault.BACKUP, Fault.SECOND_CLUSTER),
+                6,
+                Situation.RESTORED_WITH_KEPT,
+                Situation.MESSAGES_ARCHIVED);
     }
 }

@@ -4,8 +4,8 @@ package io.trijet.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.replication.ReplicationMode;
-import java.util.EnumSet;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A few seeds with two clusters and mirrors between them.
@@ -15,20 +15,17 @@ final class MirrorSeedsTest {
             .with(Fault.MIRROR);
 
     @Test
+    @Tag("long")
     void applications_switch_over_and_back_and_miss_nothing() {
-        var unmet = EnumSet.of(
+        SeedSearch.assertPassUntilMet(
+                OPTIONS,
+                3,
                 Situation.SITE_LOST,
                 Situation.SITE_LEFT_AS_PLANNED,
                 Situation.MIRROR_KILLED,
                 Situation.MIRROR_SEND_HELD_BACK,
                 Situation.COPIED_TWICE,
                 Situation.DEAD_LETTER_COPIED_TWICE);
-        for (long seed = 1; seed <= 3 || (!unmet.isEmpty() && seed <= 20); seed++) {
-            var result = SimulationRun.of(seed, OPTIONS);
-            assertThat(result.violations()).as("seed %d", seed).isEmpty();
-            unmet.removeIf(situation -> result.situations().times(situation) > 0);
-        }
-        assertThat(unmet).isEmpty();
     }
 
     @Test

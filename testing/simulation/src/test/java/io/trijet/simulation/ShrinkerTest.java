@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 final class ShrinkerTest {
     private static final long SEED = 3;
 
-    private final RunOptions whole = RunOptions.of(Optional.of(ReplicationMode.RAFT), 15 * RunPlan.SECOND);
+    private final RunOptions whole = RunOptions.of(Optional.of(ReplicationMode.RAFT), 15 * RunPlan.SECOND)
+            .with(Fault.KILL);
     private final Fault cause = plan(whole).faults().iterator().next();
     private final List<String> progress = new ArrayList<>();
 

@@ -13,17 +13,32 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class SimulationRunTest {
     private static final long FAULT_NANOS = 5 * RunPlan.SECOND;
+    private static final RunOptions SMALL_RAFT = RunOptions.of(
+                    Optional.of(ReplicationMode.RAFT), Main.FAULT_SECONDS * RunPlan.SECOND)
+            .withNodes(3)
+            .withProducers(1)
+            .withConsumers(1);
 
     @ParameterizedTest
     @EnumSource(ReplicationMode.class)
+    @Tag("long")
     void the_same_seed_is_the_same_run(ReplicationMode mode) {
-        var first = SimulationRun.of(11, RunOptions.of(Optional.of(mode), FAULT_NANOS));
-        var second = SimulationRun.of(11, RunOptions.of(Optional.of(mode), FAULT_NANOS));
-        var other = SimulationRun.of(12, RunOptions.of(Optional.of(mode), FAULT_NANOS));
+        assertRepeats(RunOptions.of(Optional.of(mode), FAULT_NANOS));
+    }
+
+    @ParameterizedTest
+    @EnumSource(ReplicationMode.class)
+    void the_same_seed_is_the_same_run_under_a_light_load(ReplicationMode mode) {
+        assertRepeats(RunOptions.of(Optional.of(mode), FAULT_NANOS).with(Fault.LIGHT_LOAD));
+    }
+
+    private static void assertRepeats(RunOptions options) {
+        var first = SimulationRun.of(11, options);
+        var second = SimulationRun.of(11, options);
+        var other = SimulationRun.of(12, options);
         assertThat(second.traceHash()).isEqualTo(first.traceHash());
         assertThat(second.figures()).isEqualTo(first.figures());
         assertThat(second.summary()).isEqualTo(first.summary());
@@ -40,27 +55,22 @@ final class SimulationRunTest {
         }
     }
 
-    /// Rare of the long runs, with no scene of their own: damage that reaches over the place where the others
-    /// begin; damage below what the only other voter keeps, with no leader to ask; a vote that only the page
-    /// cache had. Nobody was told to leave then.
-    @ParameterizedTest
-    @ValueSource(longs = {409_962, 509_115, 720_139})
-    void seeds_that_once_failed_pass(long seed) {
-        var choice = RunOptions.of(Optional.of(ReplicationMode.RAFT), Main.FAULT_SECONDS * RunPlan.SECOND);
-        assertThat(SimulationRun.of(
-                                seed,
-                                choice.without(Fault.LEAVE).without(Fault.BURST).without(Fault.SMALL_HEAPS))
-                        .violations())
-                .isEmpty();
+    /// Faults have hidden where damage reaches below the start of the other replicas' logs.
+    @Test
+    @Tag("long")
+    void damage_is_repaired_while_retention_deletes_and_power_fails() {
+        var options = SeedSearch.only(
+                SMALL_RAFT, Fault.ROT, Fault.ROT_LIVE, Fault.STAY_AWAY, Fault.POWER_CUT, Fault.OTHER_FILES);
+        SeedSearch.assertPassUntilMet(
+                options, 3, Situation.DAMAGE_MENDED_IN_PLACE, Situation.LOG_DELETED, Situation.RE_SEEDED);
     }
 
-    /// Retention has waiting messages written once more; this leader had written some just before it lost the lead.
+    /// Retention has waiting messages written once more, and a leader may do so just before it loses the lead.
     @Test
-    void a_leader_that_returns_does_not_copy_a_waiting_message_again() {
-        var choice = RunOptions.of(Optional.of(ReplicationMode.RAFT), Main.FAULT_SECONDS * RunPlan.SECOND);
-        assertThat(SimulationRun.of(1, choice.without(Fault.BURST).without(Fault.SMALL_HEAPS))
-                        .violations())
-                .isEmpty();
+    @Tag("long")
+    void waiting_messages_are_delivered_once_although_changing_leaders_copy_them() {
+        var options = SeedSearch.only(SMALL_RAFT, Fault.PROMOTE, Fault.PAUSE, Fault.OTHER_FILES);
+        SeedSearch.assertPassUntilMet(options, 1, Situation.DELAYED_MESSAGE_COPIED, Situation.TRANSFERRED);
     }
 
     @Test
@@ -92,7 +102,7 @@ final class SimulationRunTest {
     @Test
     void another_number_of_nodes_keeps_the_rest_of_the_plan() {
         var choice = RunOptions.of(Optional.of(ReplicationMode.RAFT), FAULT_NANOS);
-        var drawn = RunPlan.draw(new World(5), choice);
+        var drawn = RunPlan.draw(new World(5), choice.withNodes(3));
         var larger = RunPlan.draw(new World(5), choice.withNodes(7));
         assertThat(larger.nodes()).isEqualTo(7);
         assertThat(larger).usingRecursiveComparison().ignoringFields("nodes").isEqualTo(drawn);
