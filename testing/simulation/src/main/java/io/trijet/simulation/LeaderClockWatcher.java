@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Records when a leader used its own wrong clock because no member had supplied the agreed time within two seconds.
-/// Only then do the guarantees allow mistimed delayed messages.
+/// Records how wrong the leaders' time was, and when a leader used its own wrong clock because no member had supplied
+/// the agreed time within two seconds. Only then do the guarantees allow mistimed delayed messages.
 final class LeaderClockWatcher {
     /// A leader waits for two seconds by its own monotonic clock, which drifts.
     private static final long WAIT_MILLIS = 1_900;
@@ -29,6 +29,7 @@ final class LeaderClockWatcher {
     private final SimulatedCluster cluster;
     private final Map<NodeProcess, Uncompared> uncompared = new HashMap<>();
     private final Map<LedTerm, WrongClockPeriod> periods = new LinkedHashMap<>();
+    private long maxErrorMillis;
 
     LeaderClockWatcher(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -47,6 +48,11 @@ final class LeaderClockWatcher {
         return List.copyOf(periods.values());
     }
 
+    /// The largest difference between any leader's time and the true time.
+    long maxErrorMillis() {
+        return maxErrorMillis;
+    }
+
     private void look() {
         for (var member : cluster.members()) {
             var broker = member.broker();
@@ -58,6 +64,8 @@ final class LeaderClockWatcher {
         var clock = broker.parts().clock();
         long now = trueMillis(cluster);
         long error = clock.wallMillis() - now;
+        if (Math.abs(error) > maxErrorMillis && !broker.parts().routes().leads().isNoneHere())
+            maxErrorMillis = Math.abs(error);
         if (Math.abs(error) <= TOLERANCE_MILLIS) return;
         var process = new NodeProcess(member.id(), member.machine().processes());
         if (!clock.isCompared())

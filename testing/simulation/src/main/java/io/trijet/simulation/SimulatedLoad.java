@@ -41,10 +41,11 @@ final class SimulatedLoad {
         for (int i = 0; i < plan.load().producers(); i++) machines.add(new NodeId("p" + i));
         for (int i = 0; i < plan.load().consumers(); i++) machines.add(new NodeId("c" + i));
         if (plan.load().hasTransactions()) machines.add(new NodeId("t0"));
-        pops = new SimulatedPops(cluster, history);
-        machines.addAll(pops.machines());
         clocks = new LeaderClockWatcher(cluster);
-        if (plan.faults().contains(Fault.WRONG_CLOCK) && WrongClocks.isTimeKnown(plan)) clocks.start();
+        pops = new SimulatedPops(cluster, history, clocks);
+        machines.addAll(pops.machines());
+        boolean isTimed = WrongClocks.isTimeKnown(plan) || !pops.machines().isEmpty();
+        if (isTimed && RetentionPlan.areClocksMoved(plan)) clocks.start();
     }
 
     /// The client machines whose links may be cut.

@@ -24,17 +24,19 @@ import java.util.stream.Stream;
 final class SimulatedPops {
     /// By clocks that run at different speeds.
     private static final long APART_NANOS = 50 * RunPlan.MILLI;
-    /// Where nobody can say when a message is visible again.
-    private static final long UNKNOWN_NANOS = Long.MAX_VALUE / 2;
+    /// With a larger error in a leader's time, a message may still be invisible when the consumers finish.
+    private static final long MAX_CLOCK_ERROR_MILLIS = 100;
 
     private final SimulatedCluster cluster;
     private final ClientHistory history;
+    private final LeaderClockWatcher clocks;
     private final List<NodeId> machines;
     private final List<PoppingConsumer> consumers = new ArrayList<>();
     private Optional<PopOperator> operator = Optional.empty();
     private Optional<AbsentGroup> absent = Optional.empty();
 
-    SimulatedPops(SimulatedCluster cluster, ClientHistory history) {
+    SimulatedPops(SimulatedCluster cluster, ClientHistory history, LeaderClockWatcher clocks) {
+        this.clocks = clocks;
         this.cluster = cluster;
         this.history = history;
         machines = areIn(cluster.world()) && !cluster.plan().isLight()
@@ -109,8 +111,12 @@ final class SimulatedPops {
 
     /// A leader may rely on its own clock until it has received a majority's clock readings.
     private boolean isTimeKnown() {
-        var faults = cluster.plan().faults();
-        return !faults.contains(Fault.CLOCK_JUMP) && !faults.contains(Fault.WRONG_CLOCK);
+        return clocks.maxErrorMillis() <= MAX_CLOCK_ERROR_MILLIS;
+    }
+
+    /// One leader's time may have been behind, and the next one's ahead.
+    private long slackNanos() {
+        return APART_NANOS + 2 * clocks.maxErrorMillis() * RunPlan.MILLI;
     }
 
     private void checkFiltered(ReplicaContents stored, Consumer<String> report) {
@@ -124,8 +130,7 @@ final class SimulatedPops {
     private void check(
             PopGroup group, ReplicaContents stored, Function<String, ReplicaContents> logs, Consumer<String> report) {
         var dead = logs.apply(Names.deadLetterTopic(group.named()));
-        var popped = new PoppedMessages(
-                history, group.named(), group.attempts(), isTimeKnown() ? APART_NANOS : UNKNOWN_NANOS);
+        var popped = new PoppedMessages(history, group.named(), group.attempts(), slackNanos());
         popped.checkGiven(report);
         cluster.situations().met(Situation.POPPED_MESSAGE_DEAD, popped.checkDead(dead, report));
         if (group != PopGroup.IMPATIENT && popped.redrivenCount() > 0)
