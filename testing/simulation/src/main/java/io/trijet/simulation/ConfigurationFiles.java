@@ -38,13 +38,15 @@ final class ConfigurationFiles implements SettingsReader {
 
     private final World world;
     private final RunPlan plan;
+    private final DrawnSizes sizes;
     private ZoneLayout zones;
     private final Map<NodeId, RandomGenerator> chances = new HashMap<>();
     private final Map<NodeId, Retention.Limits> files = new HashMap<>();
 
-    ConfigurationFiles(World world, RunPlan plan) {
+    ConfigurationFiles(World world, RunPlan plan, DrawnSizes sizes) {
         this.world = world;
         this.plan = plan;
+        this.sizes = sizes;
         zones = ZoneLayout.draw(world, plan);
     }
 
@@ -59,7 +61,10 @@ final class ConfigurationFiles implements SettingsReader {
 
     /// The settings of a process that starts on this machine now.
     LiveSettings read(NodeId node) {
-        var common = common().with(zones.settingsOf(node));
+        var drawn = new DrawnSettings(sizes, node);
+        // The checks of a forced recovery look for messages in the truncated tails.
+        var storage = drawn.storage(storage(), plan.faults().contains(Fault.LOST_MAJORITY));
+        var common = drawn.settings(common(storage)).with(zones.settingsOf(node));
         if (!plan.faults().contains(Fault.OTHER_FILES)) return new LiveSettings(common, this);
         var chance = chances.computeIfAbsent(node, _ -> world.random("file of " + node));
         if (!files.containsKey(node) || chance.nextBoolean())
@@ -68,8 +73,8 @@ final class ConfigurationFiles implements SettingsReader {
     }
 
     /// If retention deletes, index and checkpoints are saved early, because retention waits for them.
-    private Settings common() {
-        var usual = SimulatedUsers.enforced(Settings.defaults(storage(), plan.flush()), plan);
+    private Settings common(StorageConfig storage) {
+        var usual = SimulatedUsers.enforced(Settings.defaults(storage, plan.flush()), plan);
         var limits = usual.limits()
                 .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
                 .with(Limit.REPAIR_AFTER, REPAIR_AFTER)

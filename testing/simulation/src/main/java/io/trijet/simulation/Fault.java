@@ -95,6 +95,10 @@ enum Fault {
     BURST,
     /// The nodes have small heaps of different sizes, and clients fill the shares of their memory budgets.
     SMALL_HEAPS,
+    /// Initial capacities and the sizes of batches, steps and caches are small, often minimal (`DrawnSizes`).
+    SMALL_SIZES,
+    /// Configured limits are so low that ordinary requests are rejected (`DrawnSettings`).
+    LOW_LIMITS,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
@@ -163,6 +167,8 @@ enum Fault {
                     SECOND_CLUSTER,
                     BURST,
                     SMALL_HEAPS,
+                    SMALL_SIZES,
+                    LOW_LIMITS,
                     LIGHT_LOAD -> true;
         };
     }

@@ -24,6 +24,7 @@ final class FaultMix {
             Map.entry(Fault.LIGHT_LOAD, 0),
             Map.entry(Fault.LOOPS, 33),
             Map.entry(Fault.LOST_MAJORITY, 13),
+            Map.entry(Fault.LOW_LIMITS, 25),
             Map.entry(Fault.MIRROR, 15),
             Map.entry(Fault.OTHER_FILES, 33),
             Map.entry(Fault.SECOND_CLUSTER, 33),
@@ -34,7 +35,7 @@ final class FaultMix {
 
     /// These kinds would displace or starve what `--with` asks for, so they are not drawn beside it.
     private static final Set<Fault> DOMINANT =
-            Set.of(Fault.BURST, Fault.LOST_MAJORITY, Fault.MIRROR, Fault.SMALL_HEAPS);
+            Set.of(Fault.BURST, Fault.LOST_MAJORITY, Fault.LOW_LIMITS, Fault.MIRROR, Fault.SMALL_HEAPS);
 
     /// These kinds are not drawn beside `LIGHT_LOAD`.
     private static final Set<Fault> COSTLY = Set.of(

@@ -92,6 +92,8 @@ final class FaultSchedule extends FaultSource {
                     LOST_MAJORITY,
                     BURST,
                     SMALL_HEAPS,
+                    SMALL_SIZES,
+                    LOW_LIMITS,
                     MIRROR,
                     LIGHT_LOAD -> {}
             case PROMOTE -> {

@@ -68,6 +68,12 @@ public final class Main implements Callable<Integer> {
             description = "kinds of faults to include in every seed whose mode allows them")
     private Set<Fault> with = Set.of();
 
+    @Option(
+            names = "--only-sizes",
+            split = ",",
+            description = "draw only these sizes and limits, named as --seed prints them")
+    private Set<String> onlySizes = Set.of();
+
     @Option(names = "--producers", description = "maximum number of producers")
     private @Nullable Integer producers; // picocli leaves what was not given null
 
@@ -142,7 +148,14 @@ public final class Main implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         var choice = new RunOptions(
-                chosen, faultSeconds * RunPlan.SECOND, with, without, given(producers), given(consumers), given(nodes));
+                chosen,
+                faultSeconds * RunPlan.SECOND,
+                with,
+                without,
+                given(producers),
+                given(consumers),
+                given(nodes),
+                onlySizes);
         long started = realNanos.getAsLong();
         if (seed != null) examine(seed, choice);
         else runMany(choice, started);
@@ -246,6 +259,7 @@ public final class Main implements Callable<Integer> {
 
     private void describe(RunResult result) {
         out.println(result.plan());
+        result.reducedSizes().forEach((name, values) -> out.println("size " + name + " " + values));
         result.summary().ifPresent(out::println);
         var run = result.figures();
         out.println("virtual seconds " + run.virtualNanos() / RunPlan.SECOND + ", events " + run.events() + ", trace "

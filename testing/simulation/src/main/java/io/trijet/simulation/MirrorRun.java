@@ -43,6 +43,8 @@ final class MirrorRun {
             Fault.DISK_FULL,
             Fault.DISK_STALL,
             Fault.SLOW,
+            Fault.SMALL_SIZES,
+            Fault.LOW_LIMITS,
             Fault.ADD_SHARD);
 
     private static final int MAX_VIOLATIONS = 5;
@@ -111,7 +113,15 @@ final class MirrorRun {
                 count(StorageMetric.TAILS_CUT),
                 first.cluster().recoveries() + second.cluster().recoveries(),
                 world.nanos());
-        return new RunResult(world.seed(), plan, violations, Optional.empty(), situations, world.traceHash(), figures);
+        return new RunResult(
+                world.seed(),
+                plan,
+                violations,
+                Optional.empty(),
+                situations,
+                world.traceHash(),
+                figures,
+                first.cluster().sizes().reduced());
     }
 
     private long count(Metric metric) {

@@ -91,6 +91,9 @@ final class PoppingConsumer extends SimulatedApplication {
             }
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.POLLING_TIMEOUT -> world.after(chance.nextLong(PAUSE_NANOS), this::next);
+            // This is the response to an idle consumer while other pops use up the limit for waiting.
+            case SimulatedClient.Reply.Answered(var frame)
+            when frame.code() == ResponseCode.POLLING_FULL -> world.after(AFTER_FAILURE_NANOS, this::next);
             case SimulatedClient.Reply.Answered(var frame) -> {
                 if (frame.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) situations.met(Situation.POP_REFUSED);
                 later();

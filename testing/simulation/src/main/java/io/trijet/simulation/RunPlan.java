@@ -20,7 +20,8 @@ record RunPlan(
         RetentionPlan keeping,
         BasicLoad load,
         FaultIntensity intensity,
-        Set<Fault> faults) {
+        Set<Fault> faults,
+        Set<String> onlySizes) {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
 
@@ -60,7 +61,8 @@ record RunPlan(
                 keeping,
                 load.reduced(load.queues(), 0).eased(),
                 FaultIntensity.NONE,
-                Set.of());
+                Set.of(),
+                onlySizes);
     }
 
     long faultNanos() {
@@ -105,7 +107,8 @@ record RunPlan(
                 keeping(retention, faults, world),
                 BasicLoad.draw(world.random("load plan"), isShort, choice),
                 FaultIntensity.draw(world.random("intensity"), choice.faultNanos()),
-                faults);
+                faults,
+                choice.onlySizes());
         if (faults.contains(Fault.MIRROR))
             return plan.site(choice.nodes().orElse(3), plan.shards, plan.intensity.meanCalmNanos(), faults);
         return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;
@@ -131,7 +134,8 @@ record RunPlan(
                 RetentionPlan.EVERYTHING,
                 load.reduced(2, 1),
                 intensity.lossless(itsCalmNanos),
-                its);
+                its,
+                onlySizes);
     }
 
     boolean isLight() {
@@ -141,7 +145,16 @@ record RunPlan(
     private RunPlan lightened(int fewerNodes) {
         int fewerShards = shards == 3 || faults.contains(Fault.ADD_SHARD) ? 2 : 1;
         return new RunPlan(
-                mode, flush, fewerNodes, fewerShards, segmentBytes, keeping, BasicLoad.LIGHT, intensity, faults);
+                mode,
+                flush,
+                fewerNodes,
+                fewerShards,
+                segmentBytes,
+                keeping,
+                BasicLoad.LIGHT,
+                intensity,
+                faults,
+                onlySizes);
     }
 
     /// Half of the seeds have the default mode: growth, zones and version 5 clients run only there.

@@ -14,6 +14,7 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
@@ -166,7 +167,8 @@ final class SeedRunner implements AutoCloseable {
         RunResult failed(String check, Throwable why) {
             var plan = RunPlan.draw(new World(seed), options);
             var violations = List.of(new Violation(check, ExceptionText.of(why)));
-            return new RunResult(seed, plan, violations, Optional.empty(), new Situations(), 0, RunFigures.NONE);
+            return new RunResult(
+                    seed, plan, violations, Optional.empty(), new Situations(), 0, RunFigures.NONE, Map.of());
         }
     }
 }

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Finds a smaller run of a seed that still fails the same check: fewer kinds of faults, less time with faults, fewer
-/// clients, fewer nodes.
+/// clients, fewer nodes, fewer reduced sizes.
 ///
 /// Keeps a step only if the first failing check is still the one of the whole run. Bounded: tries every kind
 /// of fault once per round, and ends after a round without progress.
@@ -25,6 +26,7 @@ final class Shrinker {
     private final Function<RunOptions, RunResult> run;
     private final Consumer<String> progress;
     private RunOptions smallest;
+    private Set<String> reducedSizes;
 
     /// `failed` is the result of the seed with `whole`.
     Shrinker(
@@ -36,6 +38,7 @@ final class Shrinker {
         this.seed = seed;
         this.run = run;
         this.smallest = whole;
+        reducedSizes = failed.reducedSizes().keySet();
         this.progress = progress;
         check = firstCheck(failed).orElseThrow(() -> new IllegalArgumentException("seed " + seed + " did not fail"));
     }
@@ -43,6 +46,7 @@ final class Shrinker {
     RunOptions shrink() {
         for (int round = 0; round < MAX_ROUNDS; round++) {
             var before = smallest;
+            restoreSizes(List.copyOf(reducedSizes));
             shortenFaults();
             dropFaults();
             halveClients();
@@ -50,6 +54,16 @@ final class Shrinker {
             if (smallest.equals(before)) break;
         }
         return smallest;
+    }
+
+    /// Gives these sizes their usual values or, if the failure needs some of them, tries each half.
+    private void restoreSizes(List<String> names) {
+        var rest = new TreeSet<>(reducedSizes);
+        names.forEach(rest::remove);
+        boolean areRestored = !rest.isEmpty() && keepIfItFails(smallest.withOnlySizes(rest));
+        if (areRestored || names.size() <= 1) return;
+        restoreSizes(names.subList(0, names.size() / 2));
+        restoreSizes(names.subList(names.size() / 2, names.size()));
     }
 
     private void shortenFaults() {
@@ -85,9 +99,11 @@ final class Shrinker {
     }
 
     private boolean keepIfItFails(RunOptions smaller) {
-        boolean fails = firstCheck(run.apply(smaller)).filter(check::equals).isPresent();
+        var result = run.apply(smaller);
+        boolean fails = firstCheck(result).filter(check::equals).isPresent();
         if (fails) {
             smallest = smaller;
+            reducedSizes = result.reducedSizes().keySet();
             progress.accept("still fails: " + String.join(" ", options(smaller)));
         }
         return fails;
@@ -108,6 +124,7 @@ final class Shrinker {
         choice.producers().ifPresent(max -> all.add("--producers " + max));
         choice.consumers().ifPresent(max -> all.add("--consumers " + max));
         choice.nodes().ifPresent(nodes -> all.add("--nodes " + nodes));
+        if (!choice.onlySizes().isEmpty()) all.add("--only-sizes " + String.join(",", choice.onlySizes()));
         return all;
     }
 

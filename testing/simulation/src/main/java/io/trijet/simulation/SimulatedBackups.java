@@ -67,7 +67,9 @@ final class SimulatedBackups {
     }
 
     private void addDirectory() {
-        machines.add(new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("backup" + directoryCount++)));
+        var machine = new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("backup" + directoryCount++));
+        machine.tuning(cluster.sizes().tuning(machine.id()));
+        machines.add(machine);
     }
 
     /// Lets the world go on until about then, with backups if the plan has them.

@@ -16,6 +16,7 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.SimulatedArchive;
+import io.trijet.world.SimulatedLane;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.VirtualClock;
@@ -46,6 +47,7 @@ final class SimulatedCluster {
     private final ConfigurationFiles files;
     private final SimulatedNetwork network;
     private final ClusterSite site;
+    private final DrawnSizes sizes;
     private final List<SimulatedMember> members;
     private final Consumer<Violation> violated;
     private final Situations situations;
@@ -55,16 +57,23 @@ final class SimulatedCluster {
                 world,
                 plan,
                 new ClusterSite('n', "simulated-" + world.seed(), SharedArchive.draw(world, plan, violated)),
+                new DrawnSizes(world, plan.faults(), plan.onlySizes()),
                 situations,
                 violated);
     }
 
     private SimulatedCluster(
-            World world, RunPlan plan, ClusterSite site, Situations situations, Consumer<Violation> violated) {
+            World world,
+            RunPlan plan,
+            ClusterSite site,
+            DrawnSizes sizes,
+            Situations situations,
+            Consumer<Violation> violated) {
         this.site = site;
+        this.sizes = sizes;
         this.world = world;
         this.plan = plan;
-        files = new ConfigurationFiles(world, plan);
+        files = new ConfigurationFiles(world, plan, sizes);
         this.situations = situations;
         this.violated = violated;
         network = new SimulatedNetwork(world);
@@ -81,6 +90,8 @@ final class SimulatedCluster {
             var machine = new SimulatedNode(world, network, id, clock);
             machine.disk().fsyncTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
+            machine.tuning(sizes.tuning(id));
+            machine.laneCapacity((int) sizes.limit(id, "lane-limit", 16, SimulatedLane.DEFAULT_CAPACITY));
             if (plan.faults().contains(Fault.LOOPS))
                 machine.loops(2 + world.random("loops of " + id).nextInt(5));
             if (plan.faults().contains(Fault.SMALL_HEAPS)) machine.heap(MemoryPressure.heapBytes(world, id));
@@ -97,7 +108,11 @@ final class SimulatedCluster {
     /// Another cluster of the run, on machines and a network of its own, with the same archive.
     SimulatedCluster another(char letter, String clusterId, RunPlan its) {
         return new SimulatedCluster(
-                world, its, new ClusterSite(letter, clusterId, site.archive()), situations, violated);
+                world, its, new ClusterSite(letter, clusterId, site.archive()), sizes, situations, violated);
+    }
+
+    DrawnSizes sizes() {
+        return sizes;
     }
 
     String clusterId() {

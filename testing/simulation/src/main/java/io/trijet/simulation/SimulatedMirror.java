@@ -34,6 +34,7 @@ final class SimulatedMirror {
     private static final long HELD_NANOS = 6 * RunPlan.SECOND;
 
     private final MirroredSite source;
+    private final Tuning tuning;
 
     private final World world;
     private final RandomGenerator chance;
@@ -62,6 +63,7 @@ final class SimulatedMirror {
             MirroredSite destination,
             MirrorHistory history,
             Consumer<Violation> violated) {
+        tuning = source.cluster().sizes().tuning(machine);
         this.source = source;
         this.history = history;
         this.violated = violated;
@@ -144,9 +146,9 @@ final class SimulatedMirror {
         var from = process.site(toSource);
         var to = process.site(toDestination);
         if (task == Task.DEAD_LETTERS)
-            return new DeadLetterCopier(from, to, Set.of(), process, process::note, Tuning.STANDARD).run();
+            return new DeadLetterCopier(from, to, Set.of(), process, process::note, tuning).run();
         long startedMillis = clock.wallMillis();
-        var mirror = new Mirror(options, from, to, process, process, Tuning.STANDARD);
+        var mirror = new Mirror(options, from, to, process, process, tuning);
         return (task == Task.ONCE ? mirror.runOnce() : mirror.run())
                 .thenRun(() ->
                         history.add(new MirrorHistory.Finished(source.name(), startedMillis, clock.wallMillis())));

@@ -119,7 +119,15 @@ final class SimulationRun {
         situations.counted(counts);
         for (var situation : Situation.values())
             situation.metric().ifPresent(name -> situations.met(situation, counts.getOrDefault(name, 0L)));
-        return new RunResult(world.seed(), plan, violations, summary, situations, world.traceHash(), figures(counts));
+        return new RunResult(
+                world.seed(),
+                plan,
+                violations,
+                summary,
+                situations,
+                world.traceHash(),
+                figures(counts),
+                cluster.sizes().reduced());
     }
 
     private RunFigures figures(SortedMap<String, Long> counts) {

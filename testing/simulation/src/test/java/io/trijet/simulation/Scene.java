@@ -96,7 +96,8 @@ final class Scene {
                 keeping,
                 new BasicLoad(1, 1, 1, 64, RunPlan.MILLI, false),
                 FaultIntensity.NONE,
-                grows ? Set.of(Fault.CHANGE_VOTERS) : Set.of());
+                grows ? Set.of(Fault.CHANGE_VOTERS) : Set.of(),
+                Set.of());
         cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);
         client = caller("client");
     }

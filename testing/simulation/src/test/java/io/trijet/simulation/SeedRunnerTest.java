@@ -8,6 +8,7 @@ import io.trijet.world.SimulatedLane;
 import io.trijet.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -102,7 +103,8 @@ final class SeedRunnerTest {
     private static SeedRunner runner(Duration maxCpuPerEvent, Consumer<World> run) {
         SeedRunner.Simulation simulation = (world, plan, _) -> {
             run.accept(world);
-            return new RunResult(world.seed(), plan, List.of(), Optional.empty(), new Situations(), 0, RunFigures.NONE);
+            return new RunResult(
+                    world.seed(), plan, List.of(), Optional.empty(), new Situations(), 0, RunFigures.NONE, Map.of());
         };
         return new SeedRunner(LongStream.rangeClosed(1, 3), BRIEF, 2, simulation, maxCpuPerEvent);
     }

@@ -8,6 +8,7 @@ import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +69,8 @@ final class ShrinkerTest {
         var violations = promise.brokenBy(choice).stream()
                 .map(check -> new Violation(check, "as told"))
                 .toList();
-        return new RunResult(SEED, plan(choice), violations, Optional.empty(), new Situations(), 0, RunFigures.NONE);
+        return new RunResult(
+                SEED, plan(choice), violations, Optional.empty(), new Situations(), 0, RunFigures.NONE, Map.of());
     }
 
     private static RunPlan plan(RunOptions choice) {

@@ -32,6 +32,7 @@ final class SlowMachinesTest {
                 RetentionPlan.EVERYTHING,
                 new BasicLoad(1, 1, 1, 64, RunPlan.MILLI, false),
                 FaultIntensity.NONE,
+                Set.of(),
                 Set.of());
         var cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);
         cluster.format();

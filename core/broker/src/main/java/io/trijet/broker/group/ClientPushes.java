@@ -5,6 +5,8 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Push;
@@ -28,7 +30,7 @@ import java.util.function.Consumer;
 /// Owned by the shard's lane. The callback is called once: with the response, or with empty on a timeout.
 public final class ClientPushes {
     /// Maximum number of requests that wait for an answer.
-    static final int MAX_WAITING = 10_000;
+    static final Tunable MAX_WAITING = new Tunable("ClientPushes.MAX_WAITING", 10_000, 1);
     /// The request that causes a push, without the bytes that the push repeats.
     private static final int REQUEST_BYTES = 1000;
     /// So much may wait even if producers have used up the share.
@@ -67,10 +69,17 @@ public final class ClientPushes {
     private final PushPermissions permissions;
     private final MemoryAccount memory;
     private final Map<Integer, PendingPush> waiting = new HashMap<>();
+    private final int maxWaiting;
     private int lastOpaque;
 
     public ClientPushes(
-            Clock clock, Lane lane, ClientRegistry registry, PushPermissions permissions, MemoryAccount memory) {
+            Clock clock,
+            Lane lane,
+            ClientRegistry registry,
+            PushPermissions permissions,
+            MemoryAccount memory,
+            Tuning tuning) {
+        maxWaiting = tuning.get(MAX_WAITING);
         this.memory = memory;
         this.clock = clock;
         this.lane = lane;
@@ -122,7 +131,7 @@ public final class ClientPushes {
                     ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "this request is not relayed to version 5 clients")));
             return true;
         }
-        if (waiting.size() >= MAX_WAITING) return false;
+        if (waiting.size() >= maxWaiting) return false;
         int opaque = ++lastOpaque;
         var frame = FrameCodec.encodePush(push, opaque);
         long bytes = REQUEST_BYTES + frame.byteSize();

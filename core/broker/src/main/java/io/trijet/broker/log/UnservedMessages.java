@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.storage.Log;
@@ -17,17 +19,17 @@ import java.lang.foreign.ValueLayout;
 /// For tools that must distinguish lost messages from those that a promotion would bring back; never returned to
 /// clients. `messages` are the whole, contiguous stored messages of `[from, to)`; more follow if `to` is below `end`.
 public record UnservedMessages(long safeEnd, long from, long to, long end, MemorySegment messages) {
-    private static final int STEP_BYTES = 1 << 20;
+    private static final Tunable STEP_BYTES = new Tunable("UnservedMessages.STEP_BYTES", 1 << 20, 64);
 
     /// On the shard's lane. `from` is at or below the safe end, or where an earlier answer ended.
-    public static UnservedMessages read(Log log, Replication replication, long from) {
+    public static UnservedMessages read(Log log, Replication replication, long from, Tuning tuning) {
         long safeEnd = replication.safeEnd();
         long end = log.writtenEnd();
         long first = Math.max(from, safeEnd);
         var found = new ByteArrayOutputStream();
         if (!isLeaderless(replication.leadership()) || first >= end)
             return new UnservedMessages(safeEnd, end, end, end, bytes(found));
-        try (var view = log.view(first, STEP_BYTES)) {
+        try (var view = log.view(first, tuning.get(STEP_BYTES))) {
             var records = RecordReader.verifying(view.bytes(), first);
             while (records.next())
                 if (records.kind() == RecordKind.MESSAGES)

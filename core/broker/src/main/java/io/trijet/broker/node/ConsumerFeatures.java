@@ -100,7 +100,8 @@ final class ConsumerFeatures {
                 context.lane(),
                 registry,
                 new PushPermissions(node.cluster().access()),
-                context.memory().open(MemoryShare.REQUESTS));
+                context.memory().open(MemoryShare.REQUESTS),
+                context.tuning());
         return List.of(
                 others,
                 new HeartbeatHandler(

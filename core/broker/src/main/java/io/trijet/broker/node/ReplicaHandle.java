@@ -204,7 +204,11 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void unserved(long from, QueryCaller<UnservedMessages> whenRead) {
-        query("unserved messages", whenRead, _ -> whenRead.accept(UnservedMessages.read(log, replication, from)));
+        query(
+                "unserved messages",
+                whenRead,
+                _ -> whenRead.accept(UnservedMessages.read(
+                        log, replication, from, services.context().tuning())));
     }
 
     public void queuePage(QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {

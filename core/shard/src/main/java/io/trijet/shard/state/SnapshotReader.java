@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
 import java.util.Collections;
@@ -12,6 +14,8 @@ import java.util.function.UnaryOperator;
 /// Reads a checkpoint, in the layout shown in `StateSnapshot`, in as many steps as the caller chooses. Owned by the
 /// code that loads the checkpoint.
 public final class SnapshotReader {
+    private static final Tunable PIECE_ELEMENTS = new Tunable("SnapshotReader.PIECE_ELEMENTS", 256, 1);
+
     private final StateReader in;
     private final UnaryOperator<BrokerState> afterPiece;
     private final long newestTimestamp;
@@ -20,6 +24,7 @@ public final class SnapshotReader {
     private final long topicsVersion;
     private final long groupsVersion;
     private final SortedMap<QueueKey, Long> nextOffsets = new TreeMap<>();
+    private final int pieceElements;
 
     private BrokerState state = new BrokerState();
     private Iterator<StateChange> pieces = Collections.emptyIterator();
@@ -27,7 +32,8 @@ public final class SnapshotReader {
     private int queuesLeft;
 
     /// `afterPiece` gets the state so far, and returns the one to continue with.
-    SnapshotReader(MemorySegment bytes, UnaryOperator<BrokerState> afterPiece) {
+    SnapshotReader(MemorySegment bytes, Tuning tuning, UnaryOperator<BrokerState> afterPiece) {
+        pieceElements = tuning.get(PIECE_ELEMENTS);
         this.afterPiece = afterPiece;
         in = StateSnapshot.afterFormat(bytes);
         newestTimestamp = in.int64();
@@ -47,7 +53,7 @@ public final class SnapshotReader {
     public void readPiece() {
         if (!pieces.hasNext() && changesLeft > 0) {
             changesLeft--;
-            pieces = StateChangeCodec.decodeInPieces(changes.block());
+            pieces = StateChangeCodec.decodeInPieces(changes.block(), pieceElements);
         }
         if (pieces.hasNext()) {
             state = afterPiece.apply(state.after(pieces.next()));

@@ -60,8 +60,6 @@ public final class StateChangeCodec {
     /// A group's retry policy is stored as JSON among its attributes, under a name that no client can set.
     private static final String RETRY_POLICY = "groupRetryPolicy";
 
-    private static final int PIECE_ELEMENTS = 256;
-
     private StateChangeCodec() {}
 
     static byte[] encode(StateChange change) {
@@ -131,26 +129,31 @@ public final class StateChangeCodec {
 
     /// Decodes a change of a checkpoint. One with many offsets or deliveries comes in pieces, because as a list they
     /// take several times the memory that they take in the state.
-    static Iterator<StateChange> decodeInPieces(MemorySegment bytes) {
+    static Iterator<StateChange> decodeInPieces(MemorySegment bytes, int pieceElements) {
         var in = new StateReader(bytes);
         return switch (in.int8()) {
-            case TOPICS_PUT -> pieces(in, StateChangeCodec::topic, StateChange.TopicsPut::new);
-            case GROUPS_PUT -> pieces(in, StateChangeCodec::group, StateChange.GroupsPut::new);
-            case OFFSETS_COMMITTED -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsCommitted::new);
-            case OFFSETS_RESET -> pieces(in, StateChangeCodec::offset, StateChange.OffsetsReset::new);
-            case INVISIBLE_UNTIL -> pieces(in, StateChangeCodec::delivery, StateChange.InvisibleUntil::new);
+            case TOPICS_PUT -> pieces(in, pieceElements, StateChangeCodec::topic, StateChange.TopicsPut::new);
+            case GROUPS_PUT -> pieces(in, pieceElements, StateChangeCodec::group, StateChange.GroupsPut::new);
+            case OFFSETS_COMMITTED ->
+                pieces(in, pieceElements, StateChangeCodec::offset, StateChange.OffsetsCommitted::new);
+            case OFFSETS_RESET -> pieces(in, pieceElements, StateChangeCodec::offset, StateChange.OffsetsReset::new);
+            case INVISIBLE_UNTIL ->
+                pieces(in, pieceElements, StateChangeCodec::delivery, StateChange.InvisibleUntil::new);
             default -> List.of(decode(bytes)).iterator();
         };
     }
 
     /// There is at least one piece.
     private static <T> Iterator<StateChange> pieces(
-            StateReader in, Function<StateReader, T> element, Function<List<T>, StateChange> change) {
+            StateReader in,
+            int pieceElements,
+            Function<StateReader, T> element,
+            Function<List<T>, StateChange> change) {
         int count = in.count();
-        return IntStream.iterate(count, left -> left > 0 || left == count, left -> left - PIECE_ELEMENTS)
+        return IntStream.iterate(count, left -> left > 0 || left == count, left -> left - pieceElements)
                 .mapToObj(left -> {
-                    var piece = list(in, Math.min(left, PIECE_ELEMENTS), element);
-                    if (left <= PIECE_ELEMENTS) in.end();
+                    var piece = list(in, Math.min(left, pieceElements), element);
+                    if (left <= pieceElements) in.end();
                     return change.apply(piece);
                 })
                 .iterator();

@@ -4,6 +4,7 @@ package io.trijet.shard.state;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
@@ -40,6 +41,7 @@ public final class StateMachine {
     private final Lane lane;
     private final long offsetBatchNanos;
     private final int maxBatchedOffsets;
+    private final Tuning tuning;
     /// What one record can hold.
     private final int maxChangeBytes;
     private final NodeConfig config;
@@ -53,6 +55,7 @@ public final class StateMachine {
     private Lane.@Nullable Timer batchTimer;
 
     public StateMachine(ShardContext context, Appender appender, StateMemory memory) {
+        tuning = context.tuning();
         maxBatchedOffsets = context.tuned(MAX_BATCHED_OFFSETS);
         this.shard = context.number();
         this.memory = memory;
@@ -188,7 +191,7 @@ public final class StateMachine {
     /// Drops the state and begins to read a checkpoint, so that the heap does not hold both. `restart` must follow.
     public SnapshotReader load(MemorySegment checkpoint) {
         restart(0, new BrokerState());
-        return new SnapshotReader(checkpoint, soFar -> {
+        return new SnapshotReader(checkpoint, tuning, soFar -> {
             memory.setState(shard, soFar);
             return soFar;
         });

@@ -2,6 +2,7 @@
 package io.trijet.shard.state;
 
 import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tuning;
 import java.lang.foreign.MemorySegment;
 import java.util.regex.Pattern;
 
@@ -21,7 +22,7 @@ public record StateSize(long bytes, long heldBytes) {
     /// Measures the state in a checkpoint without holding it.
     public static StateSize of(MemorySegment checkpoint) {
         StateSize[] sum = {NONE};
-        var reader = new SnapshotReader(checkpoint, state -> {
+        var reader = new SnapshotReader(checkpoint, Tuning.STANDARD, state -> {
             if (state.heldBytes() < MEASURED_BYTES) return state;
             sum[0] = sum[0].plus(of(state));
             return new BrokerState();

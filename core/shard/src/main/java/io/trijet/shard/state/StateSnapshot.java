@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.environment.Tuning;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
 import java.util.SortedMap;
@@ -24,7 +25,7 @@ public record StateSnapshot(
     static final int FORMAT = 2;
 
     public static StateSnapshot restore(MemorySegment bytes) {
-        return new SnapshotReader(bytes, UnaryOperator.identity()).readAll();
+        return new SnapshotReader(bytes, Tuning.STANDARD, UnaryOperator.identity()).readAll();
     }
 
     /// Without restoring the state.

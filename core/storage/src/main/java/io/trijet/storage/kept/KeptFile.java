@@ -57,7 +57,7 @@ final class KeptFile {
     private final Disk disk;
     private final String name;
     private final KeptShape shape;
-    private final int blockPlaces;
+
     private final Tuning tuning;
     /// Bytes of the whole file that this one lacks: its records, or none.
     private final long absentBytes;
@@ -77,7 +77,7 @@ final class KeptFile {
     private KeptFile(
             Disk disk, String name, KeptShape shape, long absentBytes, List<QueueTable.Line> lines, Tuning tuning) {
         this.tuning = tuning;
-        blockPlaces = tuning.get(BLOCK_PLACES);
+
         this.disk = disk;
         this.name = name;
         this.shape = shape;
@@ -348,6 +348,7 @@ final class KeptFile {
     }
 
     private long blockOf(long position) throws IOException {
+        int blockPlaces = tuning.get(BLOCK_PLACES);
         long low = 0;
         long high = Math.max(0, (shape.places() - 1) / blockPlaces);
         while (low < high) {
@@ -361,6 +362,7 @@ final class KeptFile {
     }
 
     private void load(long number) throws IOException {
+        int blockPlaces = tuning.get(BLOCK_PLACES);
         long first = number * blockPlaces;
         long count = Math.min(blockPlaces, shape.places() - first);
         block = index(shape.placesAt() + first * PLACE_BYTES, count * PLACE_BYTES);

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
+import io.trijet.world.World;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/// Draws the sizes and limits of one run, and records those that differ from the usual value.
+///
+/// A size is drawn when a process asks for it, so no list of sizes can be incomplete. Its value depends only on the
+/// seed, its name and the machine: adding or excluding one size does not change the others.
+final class DrawnSizes {
+    /// A seed reduces few, some or most of the sizes, because one tiny size can keep the load from reaching another.
+    private static final int[] PERCENTS = {15, 40, 80};
+
+    private final World world;
+    private final Set<Fault> faults;
+    private final Set<String> only;
+    private final int percent;
+    private final SortedMap<String, SortedMap<NodeId, Long>> reduced = new TreeMap<>();
+
+    /// Unless `only` is empty, all sizes that it does not name keep their usual value.
+    DrawnSizes(World world, Set<Fault> faults, Set<String> only) {
+        this.world = world;
+        this.faults = faults;
+        this.only = only;
+        percent = PERCENTS[world.random("sizes").nextInt(PERCENTS.length)];
+    }
+
+    Tuning tuning(NodeId machine) {
+        var values = new IdentityHashMap<Tunable, Integer>();
+        return tunable -> values.computeIfAbsent(
+                tunable, _ -> (int) size(machine, tunable.name(), tunable.min(), tunable.standard()));
+    }
+
+    /// Returns a size that changes how work is done, from `min` to `usual`.
+    long size(NodeId machine, String name, long min, long usual) {
+        return faults.contains(Fault.SMALL_SIZES) ? draw(machine, name, min, usual) : usual;
+    }
+
+    /// Returns a limit above which requests are rejected, from `min` to `usual`.
+    long limit(NodeId machine, String name, long min, long usual) {
+        return faults.contains(Fault.LOW_LIMITS) ? draw(machine, name, min, usual) : usual;
+    }
+
+    /// The values below the usual one that were asked for so far, by name and machine.
+    SortedMap<String, SortedMap<NodeId, Long>> reduced() {
+        return reduced;
+    }
+
+    private long draw(NodeId machine, String name, long min, long usual) {
+        var chance = world.random("size " + name);
+        boolean isExcluded = !only.isEmpty() && !only.contains(name);
+        if (isExcluded || min >= usual || chance.nextInt(100) >= percent) return usual;
+        boolean isSameEverywhere = chance.nextBoolean();
+        long value = between(min, usual, isSameEverywhere ? chance : world.random("size " + name + " of " + machine));
+        reduced.computeIfAbsent(name, _ -> new TreeMap<>()).put(machine, value);
+        return value;
+    }
+
+    /// Returns the minimum, a value near it, or one of any magnitude below `usual`, with equal odds.
+    private static long between(long min, long usual, RandomGenerator chance) {
+        long range = usual - min;
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(range);
+        return switch (chance.nextInt(3)) {
+            case 0 -> min;
+            case 1 -> min + chance.nextLong(Math.min(range, 3 * min + 4));
+            default -> min + chance.nextLong(range >> chance.nextInt(bits));
+        };
+    }
+}
