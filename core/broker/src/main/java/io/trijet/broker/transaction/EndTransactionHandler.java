@@ -27,9 +27,10 @@ import java.util.ArrayDeque;
 ///
 /// Owned by the shard's lane. The first decision wins and later ones change nothing, so a decision that is not yet safe
 /// when this node loses leadership is forwarded to the next leader. Producers send decisions one-way: one that is
-/// rejected, or lost in a crash, is resolved by the next check.
+/// rejected, or lost in a crash, is resolved by the next check. Checks are limited in number, so a decision waits
+/// instead of being rejected while too many appends are unacknowledged.
 final class EndTransactionHandler implements Feature {
-    /// Decisions that wait for the index at most; one more is left to the next check.
+    /// Decisions that wait for the index or for room at most; one more is left to the next check.
     static final Tunable MAX_WAITING = new Tunable("EndTransactionHandler.MAX_WAITING", 10_000, 1);
 
     private static final Tunable STEP = new Tunable("EndTransactionHandler.STEP", 50, 1);
@@ -45,6 +46,7 @@ final class EndTransactionHandler implements Feature {
     /// In the order they came.
     private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
     private boolean isPosted;
+    private boolean isBusy;
 
     EndTransactionHandler(ShardContext context, Transactions.Parts parts, TransactionLog decisions) {
         maxWaiting = context.tuned(MAX_WAITING);
@@ -71,6 +73,11 @@ final class EndTransactionHandler implements Feature {
         decisions.begin();
         while (!waiting.isEmpty() && !leadership.isHere())
             waiting.removeFirst().exchange.askAgain();
+    }
+
+    /// True while a decision waits until fewer appends are unacknowledged.
+    boolean isWaitingForRoom() {
+        return isBusy && !waiting.isEmpty();
     }
 
     private void end(Request.EndTransaction request, Exchange exchange) {
@@ -110,6 +117,7 @@ final class EndTransactionHandler implements Feature {
 
     /// The producer may decide before the index has the half message.
     private void decideSome() {
+        isBusy = false;
         for (int i = 0; i < context.tuned(STEP) && isNextReady(); i++) {
             var decision = waiting.removeFirst();
             decision.exchange.guard(() -> decide(decision));
@@ -119,7 +127,7 @@ final class EndTransactionHandler implements Feature {
 
     private boolean isNextReady() {
         var next = waiting.peekFirst();
-        return next != null && decisions.isReady() && next.halfPosition < pending.position();
+        return next != null && !isBusy && decisions.isReady() && next.halfPosition < pending.position();
     }
 
     private void decide(Decision decision) {
@@ -145,7 +153,10 @@ final class EndTransactionHandler implements Feature {
         AppendListener waiter = outcome -> stored(decision.exchange, outcome);
         boolean isCommit = decision.request.outcome() == MessageSysFlag.TRANSACTION_COMMIT;
         var full = isCommit ? decisions.commit(half, waiter) : decisions.rollBack(half, waiter);
-        if (full != null) decision.exchange.answer(full);
+        if (full == null) return;
+        isBusy = full.code() == ResponseCode.SYSTEM_BUSY;
+        if (isBusy) waiting.addFirst(decision);
+        else decision.exchange.answer(full);
     }
 
     /// Only an elected successor is sure to have the same half message at that position.

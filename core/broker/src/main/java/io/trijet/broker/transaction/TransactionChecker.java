@@ -13,6 +13,7 @@ import io.trijet.shard.transaction.PendingTransactions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.function.BooleanSupplier;
 
 /// Asks producers for the outcome of undecided transactions, and gives up after the last check (RocketMQ:
 /// `TransactionalMessageServiceImpl.check`).
@@ -35,6 +36,7 @@ final class TransactionChecker implements Feature {
     private final ShardContext context;
     private final ProducerCheckRelay producers;
     private final SummedGauges gauges;
+    private final BooleanSupplier areDecisionsWaiting;
     private Iterator<PendingTransaction> left = Collections.emptyIterator();
     private int readCount;
     private long readBytes;
@@ -44,12 +46,14 @@ final class TransactionChecker implements Feature {
             PendingTransactions pending,
             ProducerCheckRelay producers,
             SummedGauges gauges,
-            TransactionLog decisions) {
+            TransactionLog decisions,
+            BooleanSupplier areDecisionsWaiting) {
         this.context = context;
         this.pending = pending;
         this.producers = producers;
         this.gauges = gauges;
         this.decisions = decisions;
+        this.areDecisionsWaiting = areDecisionsWaiting;
     }
 
     @Override
@@ -64,7 +68,9 @@ final class TransactionChecker implements Feature {
     }
 
     private void lookOn() {
+        // A transaction must not be given up while its decision waits.
         if (!decisions.isReady()
+                || areDecisionsWaiting.getAsBoolean()
                 || !lookAtSome()
                 || readCount >= context.tuned(ROUND_READ)
                 || readBytes >= context.tuned(ROUND_READ_BYTES)) left = Collections.emptyIterator();

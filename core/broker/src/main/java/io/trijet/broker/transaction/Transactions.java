@@ -30,8 +30,9 @@ public final class Transactions {
     public static List<Feature> of(
             ShardContext context, Parts parts, ProducerCheckRelay producers, SummedGauges gauges) {
         var decisions = new TransactionLog(context, parts);
+        var ends = new EndTransactionHandler(context, parts, decisions);
         return List.of(
-                new EndTransactionHandler(context, parts, decisions),
-                new TransactionChecker(context, parts.pending, producers, gauges, decisions));
+                ends,
+                new TransactionChecker(context, parts.pending, producers, gauges, decisions, ends::isWaitingForRoom));
     }
 }

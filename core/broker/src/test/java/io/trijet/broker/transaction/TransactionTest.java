@@ -18,6 +18,8 @@ import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.BrokerLimits;
+import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.TransactionLimits;
 import java.time.Duration;
 import java.util.List;
@@ -143,6 +145,24 @@ class TransactionTest {
         decide(sent, COMMIT);
         world.settle();
         assertThat(delivered("orders")).isEmpty();
+    }
+
+    @Test
+    void decisions_wait_while_too_many_appends_are_unacknowledged() {
+        var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, 1);
+        world = ConsumerWorld.of(ReplicationMode.RAFT, 3, _ -> limits);
+        world.createTopic("orders", 1);
+        world.settle();
+        var keys = List.of("k1", "k2", "k3");
+        var halves = keys.stream()
+                .map(key -> world.send("orders", 0, key, half(key)))
+                .toList();
+        var line = world.connect();
+
+        for (var sent : halves) world.post(world.leader(), line, RequestCode.END_TRANSACTION, end(sent, COMMIT));
+        world.settle();
+
+        assertThat(delivered("orders")).isEqualTo(keys);
     }
 
     @Test
