@@ -42,6 +42,10 @@ final class FinalContents {
         demands.demand("every replica can be read", READ_NANOS, () -> left[0] == 0);
         for (var failure : failures)
             violated.accept(new Violation("every replica can be read", failure + ": " + MemberStates.of(cluster)));
+        var searches = new FinalKeySearches(reader, violated);
+        for (int number = 0; number < pulled.size(); number++)
+            searches.start(cluster.members().get(number), pulled.get(number));
+        demands.demand("searches by key end", READ_NANOS, searches::areDone);
     }
 
     /// From the disks, and then what was pulled. Of a topic that is kept longer, that has

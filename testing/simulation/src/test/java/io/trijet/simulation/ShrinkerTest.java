@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class ShrinkerTest {
@@ -50,6 +53,25 @@ final class ShrinkerTest {
     void a_run_that_fails_in_another_way_is_not_taken_for_the_same() {
         var smallest = shrink(choice -> choice.equals(whole) ? List.of("lost") : List.of("another"));
         assertThat(smallest).isEqualTo(whole);
+    }
+
+    @Test
+    void only_the_sizes_that_a_failure_needs_stay_reduced() {
+        var smallest =
+                new Shrinker(SEED, whole, needingSizes(whole), ShrinkerTest::needingSizes, progress::add).shrink();
+
+        assertThat(Shrinker.options(smallest)).contains("--only-sizes b,e");
+    }
+
+    /// A run that reduces six sizes, and fails if two particular ones are among them.
+    private static RunResult needingSizes(RunOptions choice) {
+        var sizes = new TreeMap<String, SortedMap<NodeId, Long>>();
+        for (var name : List.of("a", "b", "c", "d", "e", "f")) sizes.put(name, new TreeMap<>());
+        if (!choice.onlySizes().isEmpty()) sizes.keySet().retainAll(choice.onlySizes());
+        List<Violation> violations =
+                sizes.containsKey("b") && sizes.containsKey("e") ? List.of(new Violation("lost", "")) : List.of();
+        return new RunResult(
+                SEED, plan(choice), violations, Optional.empty(), new Situations(), 0, RunFigures.NONE, sizes);
     }
 
     private boolean needsCause(RunOptions choice) {
