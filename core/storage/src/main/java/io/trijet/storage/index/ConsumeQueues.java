@@ -214,7 +214,7 @@ public final class ConsumeQueues extends RunIndex {
         if (at < position) return;
         next.settle();
         long before = forgotten.logStart();
-        for (var queue : forgotten.logBegins(start)) {
+        for (var queue : forgotten.logBegins(start, topic -> starts.beginsBelow(topic, before))) {
             if (!isEmptyFrom(queue, before)) continue;
             pending -= queue.pendingCount();
             forgotten.forget(queue);

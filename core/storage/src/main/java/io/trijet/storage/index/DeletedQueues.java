@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The initial queue offsets of recreated topics, so that no offset of a deleted queue is ever reused.
@@ -106,15 +107,22 @@ final class DeletedQueues {
 
     /// The log now begins at `start`. Returns the queues of topics that were deleted below the previous start.
     /// Those without a message from there on are to be forgotten.
-    List<ConsumeQueue> logBegins(long start) {
+    ///
+    /// A topic that `isKept` outside the log may have been recreated, and have messages only there. Its last deletion
+    /// is remembered until that is no longer so.
+    List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);
         var deletions = all.values().stream()
                 .filter(one -> isDeletion(one.key()) && one.maxOffset() < before)
+                .filter(one -> !isKept.test(topicOf(one)) || one.maxOffset() < deletedAt(topicOf(one)))
                 .toList();
         if (deletions.isEmpty()) return List.of();
         deletions.forEach(deletion -> all.remove(deletion.key()));
-        var topics = deletions.stream().map(DeletedQueues::topicOf).collect(Collectors.toSet());
+        var topics = deletions.stream()
+                .map(DeletedQueues::topicOf)
+                .filter(isKept.negate())
+                .collect(Collectors.toSet());
         return all.values().stream()
                 .filter(one -> topics.contains(one.key().topic()))
                 .toList();

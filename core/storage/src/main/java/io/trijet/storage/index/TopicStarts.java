@@ -55,6 +55,12 @@ public final class TopicStarts {
         });
     }
 
+    /// True if the topic has its own start, and that lies below `position`.
+    boolean beginsBelow(String topic, long position) {
+        long start = of(topic);
+        return start != OF_THE_LOG && start < position;
+    }
+
     long of(String topic) {
         var known = all.get(key(topic));
         return known == null ? OF_THE_LOG : known.maxOffset() - 1;

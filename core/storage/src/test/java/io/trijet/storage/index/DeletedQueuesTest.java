@@ -118,6 +118,28 @@ final class DeletedQueuesTest {
     }
 
     @Test
+    void a_recreated_topic_keeps_its_idle_queues_for_as_long_as_it_outlives_the_log() throws IOException {
+        var queues = open();
+        queues.topicBegins("T", 0, next);
+        var sizes = new ArrayList<Integer>();
+        for (int round = 0; round < 3; round++) {
+            delete(queues, "T");
+            send(queues, "T");
+            beginLogAt(queues, next);
+            beginLogAt(queues, next);
+            assertThat(queues.ranges()).hasSize(4);
+            sizes.add(queues.allRanges().size());
+        }
+        assertThat(sizes).containsOnly(sizes.getFirst());
+
+        queues.topicBegins("T", TopicStarts.OF_THE_LOG, next);
+        beginLogAt(queues, next);
+
+        assertThat(queues.ranges()).isEmpty();
+        assertThat(queues.deletedAt("T")).isZero();
+    }
+
+    @Test
     void a_replica_that_begins_anew_knows_where_forgotten_queues_ended() throws IOException {
         var queues = open();
         for (int i = 0; i < 5; i++) send(queues, "T");
