@@ -91,6 +91,22 @@ final class OverloadTest {
         assertThat(FloodingClient.stored(cluster) + dropped).isEqualTo(4_000);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void one_way_sends_that_a_full_leader_rejects_are_counted_where_they_arrived(int node) {
+        var oneWay = connect(node);
+        var others = new FloodingClient(cluster.node(0), TestCluster.SHARD, Optional.empty());
+        others.send(1_000, BODY, 0);
+
+        oneWay.send(20, BODY, Frame.ONE_WAY);
+        cluster.until(() -> others.isAnswered() && oneWay.isIdle());
+
+        assertThat(FloodingClient.stored(cluster)).isEqualTo(others.acknowledged);
+        assertThat(cluster.node(node).count(BrokerMetric.SENDS_REFUSED_ONE_WAY)).isEqualTo(20);
+        assertThat(cluster.node(1 - node).count(BrokerMetric.SENDS_REFUSED_ONE_WAY))
+                .isZero();
+    }
+
     @Test
     void a_window_opens_again_when_the_leader_dies() {
         var flood = connect(1);

@@ -137,7 +137,7 @@ public final class RequestProcessor {
     }
 
     private void rejectAsBusy(ArrivedRequest request, String why) {
-        if (request.content() instanceof Request.Send && OneWayRequests.isUnattended(request))
+        if (request.content() instanceof Request.Send && request.isOneWay())
             meter.add(BrokerMetric.SENDS_REFUSED_ONE_WAY, 1);
         request.reject(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] " + why);
     }

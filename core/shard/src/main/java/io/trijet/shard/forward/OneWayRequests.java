@@ -6,6 +6,10 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Command.By;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameHead;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
@@ -40,7 +44,7 @@ public final class OneWayRequests {
         boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
         long bytes = request.body().byteSize();
         if (!isEligible || isClosed || !room.take(bytes)) return request;
-        return request.askedBy(new Adoption(request.connection(), bytes));
+        return request.askedBy(new Adoption(request.connection(), bytes, request.content() instanceof Request.Send));
     }
 
     /// True if its sender does not wait for a response, and so would not notice a rejection.
@@ -61,16 +65,29 @@ public final class OneWayRequests {
         return room.count() == 0;
     }
 
-    /// The connection of one adopted request. It discards the response.
+    private static boolean isStored(Frame response) {
+        return switch (response.code()) {
+            case ResponseCode.SUCCESS,
+                    ResponseCode.FLUSH_DISK_TIMEOUT,
+                    ResponseCode.FLUSH_SLAVE_TIMEOUT,
+                    ResponseCode.SLAVE_NOT_AVAILABLE -> true;
+            default -> false;
+        };
+    }
+
+    /// The connection of one adopted request. It discards the response, but counts a rejected send: the leader does not
+    /// know that the send was one-way.
     private final class Adoption implements Connection {
         private final Connection client;
         private final long bytes;
+        private final boolean isSend;
         private final AtomicBoolean hasEnded = new AtomicBoolean();
         private final CloseListeners closings = new CloseListeners();
 
-        private Adoption(Connection client, long bytes) {
+        private Adoption(Connection client, long bytes, boolean isSend) {
             this.client = client;
             this.bytes = bytes;
+            this.isSend = isSend;
         }
 
         @Override
@@ -80,7 +97,9 @@ public final class OneWayRequests {
 
         @Override
         public void push(MemorySegment response) {
-            end();
+            if (!end() || !isSend) return;
+            if (FrameHead.read(response).filter(OneWayRequests::isStored).isEmpty())
+                meter.add(BrokerMetric.SENDS_REFUSED_ONE_WAY, 1);
         }
 
         @Override
