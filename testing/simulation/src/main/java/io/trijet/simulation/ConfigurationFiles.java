@@ -81,6 +81,8 @@ final class ConfigurationFiles implements SettingsReader {
                 .with(Limit.ARCHIVE_GRACE, SharedArchive.grace(plan))
                 // The plan says which shards there are.
                 .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1));
+        if (plan.faults().contains(Fault.DAYS))
+            return usual.with(DaysScenario.CHECKS).with(limits);
         var keeping = plan.keeping();
         if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
         var replication = usual.replication();
@@ -107,6 +109,8 @@ final class ConfigurationFiles implements SettingsReader {
     private StorageConfig storage() {
         int segment = Math.toIntExact(plan.segmentBytes());
         var defaults = StorageConfig.withSegments(segment);
+        boolean isIdleForMinutes = plan.faults().contains(Fault.VERSION_5)
+                || ScenarioRun.scenario(plan.faults()).isPresent();
         return new StorageConfig(
                 segment,
                 defaults.maxRecordBytes(),
@@ -114,8 +118,7 @@ final class ConfigurationFiles implements SettingsReader {
                 segment / 2,
                 defaults.markInterval(),
                 plan.faults().contains(Fault.ROT),
-                // Version 5 clients keep a cluster idle for minutes.
-                new ScrubConfig(24L << 20, Duration.ofSeconds(plan.faults().contains(Fault.VERSION_5) ? 15 : 1)),
+                new ScrubConfig(24L << 20, Duration.ofSeconds(isIdleForMinutes ? 15 : 1)),
                 new DivergedLimits(64L << 20, 20),
                 segment);
     }

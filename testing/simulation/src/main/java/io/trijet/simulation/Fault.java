@@ -99,6 +99,14 @@ enum Fault {
     SMALL_SIZES,
     /// Configured limits are so low that ordinary requests are rejected (`DrawnSettings`).
     LOW_LIMITS,
+    /// Consumers of every kind fail every message, until it is dead-lettered.
+    FAILING_CONSUMERS,
+    /// Producers overload the cluster until it sheds sends (`FloodScenario`).
+    FLOOD,
+    /// Two weeks pass with little traffic (`DaysScenario`).
+    DAYS,
+    /// Clients and operators use the less common requests between crashes (`DrillScenario`).
+    DRILLS,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
@@ -117,6 +125,7 @@ enum Fault {
                 || this == SECOND_CLUSTER
                 || this == VERSION_5
                 || this == USERS
+                || this == FAILING_CONSUMERS
                 || this == ZONES
                 || this == LOST_MAJORITY;
     }
@@ -124,7 +133,7 @@ enum Fault {
     /// True if it cannot be combined with `LOST_MAJORITY`: it may destroy the survivor's replica, or its checks
     /// allow no loss.
     boolean needsMajority() {
-        return takesOnlyCopy() || this == VERSION_5 || this == USERS || this == ADD_SHARD;
+        return takesOnlyCopy() || this == VERSION_5 || this == USERS || this == ADD_SHARD || this == FAILING_CONSUMERS;
     }
 
     /// True if it only matters where retention deletes within seconds.
@@ -148,6 +157,8 @@ enum Fault {
             case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES, LOST_MAJORITY, MIRROR ->
                 mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
+            case FAILING_CONSUMERS, FLOOD, DAYS, DRILLS ->
+                (mode == ReplicationMode.RAFT || mode == ReplicationMode.SINGLE) && flush == FlushMode.SYNC;
             case SLOW -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
             case KILL,

@@ -3,9 +3,9 @@ package io.trijet.simulation;
 
 import io.trijet.world.LinkQuality;
 import java.util.random.RandomGenerator;
+
 /// How long and how often a run has faults, and how bad the links between members and to clients are meanwhile. With
 /// `mayLoseData` the operator may promote with `--accept-data-loss`.
-
 record FaultIntensity(
         long faultNanos,
         long meanCalmNanos,
@@ -28,6 +28,11 @@ record FaultIntensity(
     /// The same with another mean time between faults, and an operator who accepts no data loss.
     FaultIntensity lossless(long itsCalmNanos) {
         return new FaultIntensity(faultNanos, itsCalmNanos, false, restartsFast, members, clients);
+    }
+
+    FaultIntensity withPerfectLinks() {
+        return new FaultIntensity(
+                faultNanos, meanCalmNanos, mayLoseData, restartsFast, LinkQuality.PERFECT, LinkQuality.PERFECT);
     }
 
     private static LinkQuality links(RandomGenerator chance) {

@@ -4,13 +4,13 @@ package io.trijet.simulation;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.world.World;
-/// Chooses the kinds of faults and workloads of a seed: draws each with its own odds, applies the options, and removes
-/// the kinds that cannot be combined.
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+/// Chooses the kinds of faults and workloads of a seed: draws each with its own odds, applies the options, and removes
+/// the kinds that cannot be combined.
 final class FaultMix {
     private static final int USUAL_PERCENT = 67;
 
@@ -20,7 +20,11 @@ final class FaultMix {
             Map.entry(Fault.BACKUP, 33),
             Map.entry(Fault.BURST, 17),
             Map.entry(Fault.CHANGE_VOTERS, 33),
+            Map.entry(Fault.DAYS, 7),
+            Map.entry(Fault.DRILLS, 10),
             Map.entry(Fault.EDIT_SETTINGS, 33),
+            Map.entry(Fault.FAILING_CONSUMERS, 25),
+            Map.entry(Fault.FLOOD, 12),
             Map.entry(Fault.LIGHT_LOAD, 0),
             Map.entry(Fault.LOOPS, 33),
             Map.entry(Fault.LOST_MAJORITY, 13),
@@ -34,8 +38,16 @@ final class FaultMix {
             Map.entry(Fault.ZONES, 33));
 
     /// These kinds would displace or starve what `--with` asks for, so they are not drawn beside it.
-    private static final Set<Fault> DOMINANT =
-            Set.of(Fault.BURST, Fault.LOST_MAJORITY, Fault.LOW_LIMITS, Fault.MIRROR, Fault.SMALL_HEAPS);
+    private static final Set<Fault> DOMINANT = Set.of(
+            Fault.BURST,
+            Fault.DAYS,
+            Fault.DRILLS,
+            Fault.FAILING_CONSUMERS,
+            Fault.FLOOD,
+            Fault.LOST_MAJORITY,
+            Fault.LOW_LIMITS,
+            Fault.MIRROR,
+            Fault.SMALL_HEAPS);
 
     /// These kinds are not drawn beside `LIGHT_LOAD`.
     private static final Set<Fault> COSTLY = Set.of(
@@ -77,8 +89,9 @@ final class FaultMix {
     private static void apply(RunOptions options, Set<Fault> chosen) {
         if (!options.with().isEmpty()) chosen.removeAll(DOMINANT);
         if (options.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
-        // Mirrored clusters do not grow, so they cannot reach every size.
-        if (options.nodes().isPresent()) chosen.remove(Fault.MIRROR);
+        // The clusters of mirrors and scenarios do not grow, so they cannot reach every size.
+        if (options.nodes().isPresent())
+            chosen.removeIf(fault -> fault == Fault.MIRROR || ScenarioRun.SCENARIOS.contains(fault));
         chosen.addAll(options.with());
         if (options.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(options.without());
@@ -86,9 +99,12 @@ final class FaultMix {
 
     private static void removeConflicts(Set<Fault> chosen) {
         if (chosen.contains(Fault.MIRROR)) chosen.retainAll(MirrorRun.FAULTS);
+        ScenarioRun.scenario(chosen).map(ScenarioRun::faultsOf).ifPresent(chosen::retainAll);
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
-        if (!chosen.contains(Fault.VERSION_5)) chosen.remove(Fault.USERS);
+        if (!chosen.contains(Fault.VERSION_5) && !chosen.contains(Fault.DRILLS)) chosen.remove(Fault.USERS);
+        // With a wrong clock, nobody can say when a retry is due.
+        if (chosen.contains(Fault.FAILING_CONSUMERS)) chosen.removeAll(Set.of(Fault.CLOCK_JUMP, Fault.WRONG_CLOCK));
         // A cluster that has grown accepts a configuration with fewer members or shards.
         if (chosen.contains(Fault.CHANGE_VOTERS) || chosen.contains(Fault.ADD_SHARD)) chosen.remove(Fault.OLD_CONFIG);
     }

@@ -94,6 +94,10 @@ final class FaultSchedule extends FaultSource {
                     SMALL_HEAPS,
                     SMALL_SIZES,
                     LOW_LIMITS,
+                    FAILING_CONSUMERS,
+                    FLOOD,
+                    DAYS,
+                    DRILLS,
                     MIRROR,
                     LIGHT_LOAD -> {}
             case PROMOTE -> {

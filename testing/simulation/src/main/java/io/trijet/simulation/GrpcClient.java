@@ -112,6 +112,21 @@ final class GrpcClient {
                         again);
     }
 
+    /// Answers a command on its telemetry streams.
+    void reply(TelemetryCommand response) {
+        lines.forEach(line -> line.write(response));
+    }
+
+    /// The node that has its first telemetry stream, unless that connection has closed.
+    SimulatedMember streamNode() {
+        return lines.getFirst().member;
+    }
+
+    /// Begins a call that may be a stream. A node must be reachable.
+    void open(Message request, GrpcLine.Listener listener) {
+        line().orElseThrow().call(headers, request, TIMEOUT_NANOS, listener);
+    }
+
     private void beat(HeartbeatRequest request) {
         call(request, _ -> {});
         after((habit == Habit.RUST ? 30 : 10) * RunPlan.SECOND, () -> beat(request));

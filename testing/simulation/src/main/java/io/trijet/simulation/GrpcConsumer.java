@@ -13,6 +13,7 @@ import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.Resource;
 import io.trijet.grpc.wire.Settings;
+import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.session.call.Times;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,10 +58,15 @@ final class GrpcConsumer {
 
     /// A push consumer polls all broker names at once; a simple one names them in turn.
     GrpcConsumer start() {
+        return start(_ -> {});
+    }
+
+    /// `commands` gets what the nodes send on its streams.
+    GrpcConsumer start(Consumer<TelemetryCommand> commands) {
         var settings = Settings.newBuilder()
                 .setClientType(source.isPush ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER);
         settings.getSubscriptionBuilder().setGroup(named(source.group));
-        client.register(settings.build(), _ -> {});
+        client.register(settings.build(), commands);
         var names = client.cluster.shards();
         for (int shard = 0; shard < (source.isPush ? names.size() : 1); shard++)
             receive(shard, client.line(), ++attempts);
@@ -157,16 +163,16 @@ final class GrpcConsumer {
         });
     }
 
-    /// The listener has failed with the message, which is to come again after a second.
-    void fail(Message message) {
+    /// The listener has failed with the message, which is to come again after the delay.
+    void fail(Message message, long delayMillis) {
         var request = ChangeInvisibleDurationRequest.newBuilder()
                 .setGroup(named(source.group))
                 .setTopic(named(source.topic))
                 .setReceiptHandle(message.getSystemProperties().getReceiptHandle())
-                .setInvisibleDuration(Times.duration(1000));
+                .setInvisibleDuration(Times.duration(delayMillis));
         client.call(request.build(), answer -> {
             if (!answer.is(Code.OK) && !answer.is(Code.INVALID_RECEIPT_HANDLE))
-                client.after(RunPlan.SECOND, () -> fail(message));
+                client.after(RunPlan.SECOND, () -> fail(message, delayMillis));
         });
     }
 }

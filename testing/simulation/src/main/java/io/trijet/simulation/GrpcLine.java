@@ -37,7 +37,8 @@ final class GrpcLine implements SimulatedConnection.Client {
         void ended(List<? extends MessageLite> parts);
     }
 
-    private final SimulatedMember member;
+    final SimulatedMember member;
+
     private final SimulatedConnection connection;
     private final GrpcClientConnection atNode;
     private final ArrayDeque<Runnable> toNode = new ArrayDeque<>();
@@ -70,17 +71,31 @@ final class GrpcLine implements SimulatedConnection.Client {
 
     /// Returns what cancels the call.
     Runnable call(Map<String, String> headers, Message request, long timeoutNanos, Listener listener) {
-        var exchange = new Exchange(listener);
+        var exchange = new Exchange(Method.of(request), listener);
         atClient.add(exchange);
         send(() -> member.sessions().ifPresent(service -> {
             served.add(exchange);
             var caller = Caller.of(atNode, name -> headers.getOrDefault(name, ""));
-            exchange.service = service.open(Method.of(request), caller, OptionalLong.of(timeoutNanos), exchange);
+            exchange.service = service.open(exchange.method, caller, OptionalLong.of(timeoutNanos), exchange);
             if (served.contains(exchange)) exchange.service.request(request.toByteArray());
         }));
         return () -> {
             if (atClient.remove(exchange)) send(exchange::cancelAtNode);
         };
+    }
+
+    /// Sends another message on the open streams of its method.
+    void write(Message message) {
+        send(() -> {
+            for (var exchange : List.copyOf(served))
+                if (exchange.method == Method.of(message) && exchange.service != null)
+                    exchange.service.request(message.toByteArray());
+        });
+    }
+
+    /// The transport tells the node that it has paused with calls unread, as it does when its event loop is busy.
+    void reportBacklog() {
+        send(() -> atNode.backlog().paused(member.machine().clock().nanos()));
     }
 
     private void send(Runnable event) {
@@ -108,10 +123,12 @@ final class GrpcLine implements SimulatedConnection.Client {
 
     /// The node's end of a call.
     private final class Exchange implements Responder {
+        private final Method method;
         private final Listener listener;
         private @Nullable CallListener service;
 
-        Exchange(Listener listener) {
+        Exchange(Method method, Listener listener) {
+            this.method = method;
             this.listener = listener;
         }
 

@@ -55,7 +55,7 @@ final class GrpcWorker {
         for (var message : messages) {
             inspect.accept(message);
             int habit = isFinishing ? -1 : client.chance.nextInt(20);
-            if (habit == 0) consumer.fail(message);
+            if (habit == 0) consumer.fail(message, 1_000);
             else if (habit == 1 && isPush)
                 client.after(client.chance.nextLong(SLOW_NANOS), () -> acknowledge(List.of(message)));
             else if (habit == 2 && ledger.isOrdered()) {

@@ -2,11 +2,11 @@
 package io.trijet.simulation;
 
 import java.io.PrintStream;
-/// CPU time, events and virtual time that one or many runs spent in each phase. Not thread-safe.
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
+/// CPU time, events and virtual time that one or many runs spent in each phase. Not thread-safe.
 final class PhaseCosts {
     /// The phases of a run in their order. A run with mirrors is one phase.
     enum Phase {
@@ -17,7 +17,9 @@ final class PhaseCosts {
         JUDGE,
         RESTORE,
         IDLE_LOG,
-        MIRROR
+        MIRROR,
+        /// A whole `ScenarioRun`.
+        SCENARIO
     }
 
     record Cost(long cpuNanos, long events, long virtualNanos) {

@@ -111,6 +111,8 @@ record RunPlan(
                 choice.onlySizes());
         if (faults.contains(Fault.MIRROR))
             return plan.site(choice.nodes().orElse(3), plan.shards, plan.intensity.meanCalmNanos(), faults);
+        if (ScenarioRun.scenario(faults).isPresent())
+            return plan.scenario(choice.nodes().orElse(Math.min(nodes, 3)));
         return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;
     }
 
@@ -135,6 +137,24 @@ record RunPlan(
                 load.reduced(2, 1),
                 intensity.lossless(itsCalmNanos),
                 its,
+                onlySizes);
+    }
+
+    /// Scenarios set their topics' retention themselves, and only drills may have a short one for the log.
+    private RunPlan scenario(int fewerNodes) {
+        var retention = faults.contains(Fault.DRILLS) ? keeping.keepingTopic(0) : RetentionPlan.EVERYTHING;
+        int fewerShards = shards == 3 && !faults.contains(Fault.DAYS) ? 2 : 1;
+        long itsSegmentBytes = faults.contains(Fault.FLOOD) ? 64 * MIN_SHORT_SEGMENT : segmentBytes;
+        return new RunPlan(
+                mode,
+                flush,
+                fewerNodes,
+                fewerShards,
+                itsSegmentBytes,
+                retention,
+                load,
+                intensity.withPerfectLinks(),
+                faults,
                 onlySizes);
     }
 

@@ -5,10 +5,6 @@ import io.trijet.simulation.PhaseCosts.Cost;
 import io.trijet.simulation.PhaseCosts.Phase;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
-/// Runs consecutive seeds on several threads, and returns their results in the order of the seeds.
-///
-/// A seed runs on one thread and shares no state with the others, so its result does not depend on the number of
-/// threads. A seed that throws, exhausts memory or never ends has a result too, which says so. Owned by one thread.
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -30,6 +26,10 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
+/// Runs consecutive seeds on several threads, and returns their results in the order of the seeds.
+///
+/// A seed runs on one thread and shares no state with the others, so its result does not depend on the number of
+/// threads. A seed that throws, exhausts memory or never ends has a result too, which says so. Owned by one thread.
 final class SeedRunner implements AutoCloseable {
     /// The check that fails if a seed spins within one event. Its thread is lost, so the suite should end.
     static final String HANG = "the run ends";

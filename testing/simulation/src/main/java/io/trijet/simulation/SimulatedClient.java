@@ -10,6 +10,7 @@ import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.name.Language;
 import io.trijet.world.SimulatedConnection;
 import io.trijet.world.World;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /// A simulated client machine: keeps a connection to each node that it uses and speaks RocketMQ's protocol.
@@ -30,6 +32,7 @@ final class SimulatedClient {
     private final SimulatedCluster cluster;
     private final World world;
     private final NodeId self;
+    private final UnaryOperator<Frame> signer;
     private final RandomGenerator chance;
     private final Map<NodeId, Line> lines = new TreeMap<>();
     private BiConsumer<SimulatedMember, Frame> whenAsked = (_, _) -> {};
@@ -52,6 +55,12 @@ final class SimulatedClient {
     }
 
     SimulatedClient(SimulatedCluster cluster, NodeId self) {
+        this(cluster, self, SimulatedUsers.ADMIN);
+    }
+
+    /// If the run has users, it signs its requests as `user`.
+    SimulatedClient(SimulatedCluster cluster, NodeId self, Credentials user) {
+        signer = SimulatedUsers.signer(user, cluster.plan());
         this.cluster = cluster;
         this.world = cluster.world();
         this.self = self;
@@ -102,6 +111,14 @@ final class SimulatedClient {
             lines.put(member.id(), opened);
             member.accepted(opened.connection);
             opened.ask(ask, whenDone);
+        }
+    }
+
+    /// Closes its connections. The next request opens a new one.
+    void hangUp() {
+        for (var line : List.copyOf(lines.values())) {
+            line.connection.hangUp();
+            line.closed();
         }
     }
 
@@ -159,7 +176,7 @@ final class SimulatedClient {
         }
 
         private void send(Frame request) {
-            connection.send(FrameCodec.encode(SimulatedUsers.signed(request, cluster.plan())));
+            connection.send(FrameCodec.encode(signer.apply(request)));
         }
 
         @Override

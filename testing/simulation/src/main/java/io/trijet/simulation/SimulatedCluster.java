@@ -84,7 +84,9 @@ final class SimulatedCluster {
         var machines = new ArrayList<SimulatedMember>();
         for (int number = 0; number < plan.nodes(); number++) {
             var id = site.node(number);
-            var clock = new VirtualClock(world, clocks.nextLong(1L << 40), clocks.nextLong(400) - 200);
+            // Over days, NTP cancels a clock's drift.
+            boolean drifts = !plan.faults().contains(Fault.DAYS);
+            var clock = new VirtualClock(world, clocks.nextLong(1L << 40), drifts ? clocks.nextLong(400) - 200 : 0);
             boolean isWrong = plan.faults().contains(Fault.WRONG_CLOCK) && number < WrongClocks.max(plan);
             if (isWrong) WrongClocks.set(clock, world.random("wrong clock " + number));
             var machine = new SimulatedNode(world, network, id, clock);
@@ -343,7 +345,7 @@ final class SimulatedCluster {
     }
 
     private void ended(SimulatedMember member, Throwable why) {
-if (why instanceof NodesRenumberedException) System.err.println("RENUM " + world.seed()); // TEMP
+        if (why instanceof NodesRenumberedException) System.err.println("RENUM " + world.seed()); // TEMP
         if (member.isExcused(why) || (why instanceof NodesRenumberedException && wasRecovered())) {
             situations.met(Situation.PROCESS_ENDED_BY_ITSELF);
         } else {

@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -33,7 +34,6 @@ final class SimulatedUsers {
     /// May use another topic only.
     static final Credentials GUEST = new Credentials("guest", "the secret of guest");
 
-    private static final RequestSignature OF_ADMIN = new RequestSignature(ADMIN.secret());
     private static final String TIME = "20260101T000000Z";
 
     private SimulatedUsers() {}
@@ -48,8 +48,10 @@ final class SimulatedUsers {
                 new AccessSettings(AccessMode.ENFORCING, UserSecrets.unsealed(), Optional.of(ADMIN), false, 100));
     }
 
-    static Frame signed(Frame request, RunPlan plan) {
-        return areIn(plan) ? OF_ADMIN.sign(request, ADMIN.user()) : request;
+    static UnaryOperator<Frame> signer(Credentials user, RunPlan plan) {
+        if (!areIn(plan)) return UnaryOperator.identity();
+        var signature = new RequestSignature(user.secret());
+        return request -> signature.sign(request, user.user());
     }
 
     static Optional<Credentials> worker(RunPlan plan) {

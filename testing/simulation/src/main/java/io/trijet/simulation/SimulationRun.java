@@ -53,6 +53,7 @@ final class SimulationRun {
     private final SimulatedLoad load;
     private final SimulatedGrpcLoad version5;
     private final BurstProducer burst;
+    private final FailingConsumers failing;
     private final MemoryPressure pressure;
     private final MemoryWatcher memory;
     private final FaultInjector faults;
@@ -79,12 +80,14 @@ final class SimulationRun {
         load = new SimulatedLoad(cluster, demands);
         version5 = new SimulatedGrpcLoad(cluster, demands, this::violated);
         burst = new BurstProducer(cluster, demands);
+        failing = new FailingConsumers(cluster, demands, this::violated);
         pressure = new MemoryPressure(cluster, demands);
         memory = new MemoryWatcher(cluster, this::violated);
         faults = new FaultInjector(
                 cluster,
                 operator,
-                Stream.concat(load.machines().stream(), version5.machines().stream())
+                Stream.of(load.machines(), version5.machines(), failing.machines())
+                        .flatMap(List::stream)
                         .toList());
         backups = new SimulatedBackups(cluster, this::violated);
         second = new SecondCluster(cluster, this::violated);
@@ -98,6 +101,10 @@ final class SimulationRun {
 
     /// `began` receives each phase after the first.
     static RunResult of(World world, RunPlan plan, Consumer<Phase> began) {
+        if (ScenarioRun.scenario(plan.faults()).isPresent()) {
+            began.accept(Phase.SCENARIO);
+            return new ScenarioRun(world, plan).run();
+        }
         if (!plan.faults().contains(Fault.MIRROR)) return new SimulationRun(world, plan).run(began);
         began.accept(Phase.MIRROR);
         return new MirrorRun(world, plan).run();
@@ -116,9 +123,7 @@ final class SimulationRun {
             violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
         }
         var counts = cluster.counts();
-        situations.counted(counts);
-        for (var situation : Situation.values())
-            situation.metric().ifPresent(name -> situations.met(situation, counts.getOrDefault(name, 0L)));
+        situations.addMetrics(counts);
         return new RunResult(
                 world.seed(),
                 plan,
@@ -143,6 +148,7 @@ final class SimulationRun {
     private void perform(Consumer<Phase> began) throws IOException {
         form();
         version5.start();
+        failing.start();
         pressure.start();
         burst.start();
         memory.start();
@@ -255,6 +261,7 @@ final class SimulationRun {
         fifo.finish();
         version5.endTransactions();
         load.finish(convergence::nothingIsPending);
+        failing.finish();
         version5.finish();
         // The last offset commits are still to be written.
         world.runFor(RunPlan.SECOND);

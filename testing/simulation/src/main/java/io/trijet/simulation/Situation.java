@@ -106,6 +106,13 @@ enum Situation {
     /// More than 1,024 sends of one burst were acknowledged.
     BURST_ACKNOWLEDGED,
     VERSION_5_BURST_SENT(In.RAFT),
+    SEND_SHED(In.SINGLE_AND_RAFT),
+    VERSION_5_SEND_SHED(In.SINGLE_AND_RAFT),
+    ONE_WAY_SEND_DROPPED(In.SINGLE_AND_RAFT),
+    /// Consumers of every kind failed a message until it was dead-lettered.
+    RETRIES_EXHAUSTED(In.SINGLE_AND_RAFT),
+    DAYS_PASSED(In.SINGLE_AND_RAFT),
+    DRILLS_PASSED(In.SINGLE_AND_RAFT),
     /// A process rejected work because this share of its memory budget was used up.
     STATE_SHARE_FULL,
     REQUESTS_SHARE_FULL,
@@ -181,6 +188,7 @@ enum Situation {
         ALL,
         REPLICATED,
         PROMOTED,
+        SINGLE_AND_RAFT,
         SYNC_AND_RAFT,
         ASYNC,
         SYNC,
@@ -191,6 +199,7 @@ enum Situation {
                 case ALL -> true;
                 case REPLICATED -> mode != ReplicationMode.SINGLE;
                 case PROMOTED -> mode == ReplicationMode.ASYNC || mode == ReplicationMode.SYNC;
+                case SINGLE_AND_RAFT -> mode == ReplicationMode.SINGLE || mode == ReplicationMode.RAFT;
                 case SYNC_AND_RAFT -> mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT;
                 case ASYNC -> mode == ReplicationMode.ASYNC;
                 case SYNC -> mode == ReplicationMode.SYNC;

@@ -26,6 +26,13 @@ final class Situations {
         metrics.forEach((name, count) -> counted.merge(name, count, Long::sum));
     }
 
+    /// Adds the nodes' counters at the end of a run, and the situations that they stand for.
+    void addMetrics(Map<String, Long> counts) {
+        counted(counts);
+        for (var situation : Situation.values())
+            situation.metric().ifPresent(name -> met(situation, counts.getOrDefault(name, 0L)));
+    }
+
     void add(Situations other) {
         other.met.forEach(this::met);
         counted(other.counted);

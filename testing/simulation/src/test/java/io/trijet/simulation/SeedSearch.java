@@ -2,12 +2,12 @@
 package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// Runs seeds until they have met what a test is about. A test that named its seeds would silently stop testing that
-/// whenever the simulator or the product changes.
 
 import java.util.EnumSet;
 import java.util.List;
 
+/// Runs seeds until they have met what a test is about. A test that named its seeds would silently stop testing that
+/// whenever the simulator or the product changes.
 final class SeedSearch {
     private static final int MAX_SEEDS = 80;
 

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Names;
+import io.trijet.simulation.checker.QueueId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// A remoting client of a scenario, which waits for each response. It is used between faults, so every request must be
+/// answered.
+final class BlockingClient {
+    static final int FILLERS_PER_SEGMENT = 8;
+
+    private final ScenarioCluster stage;
+    private final SimulatedClient caller;
+    private long recoveries;
+
+    BlockingClient(ScenarioCluster stage, String name) {
+        this(stage, name, SimulatedUsers.ADMIN);
+    }
+
+    BlockingClient(ScenarioCluster stage, String name, Credentials user) {
+        this.stage = stage;
+        caller = new SimulatedClient(stage.cluster, new NodeId(name), user);
+    }
+
+    Frame call(SimulatedMember node, SimulatedClient.Ask ask) {
+        return callAll(node, List.of(ask)).getFirst();
+    }
+
+    /// Pipelines the requests, and returns the responses in the same order.
+    List<Frame> callAll(SimulatedMember node, List<SimulatedClient.Ask> asks) {
+        reconnectAfterCrash();
+        var replies = new TreeMap<Integer, SimulatedClient.Reply>();
+        IntStream.range(0, asks.size())
+                .forEach(index -> caller.ask(node, asks.get(index), reply -> replies.put(index, reply)));
+        stage.await("requests end", () -> replies.size() == asks.size());
+        for (var reply : replies.values())
+            stage.require(
+                    "a healthy cluster answers",
+                    reply instanceof SimulatedClient.Reply.Answered,
+                    reply + " for request " + asks.getFirst().code() + " at " + node.id());
+        return replies.values().stream()
+                .map(reply -> ((SimulatedClient.Reply.Answered) reply).frame())
+                .toList();
+    }
+
+    /// A connection to a machine that has lost power looks open until a request fails on it.
+    private void reconnectAfterCrash() {
+        if (recoveries == stage.cluster.recoveries()) return;
+        recoveries = stage.cluster.recoveries();
+        caller.hangUp();
+    }
+
+    /// Sends the request to the shard's leader.
+    Frame call(String shard, SimulatedClient.Ask ask) {
+        return call(stage.leader(shard), ClientRequests.with(ask, "bname", shard));
+    }
+
+    /// The same for a request that must succeed.
+    Frame succeed(String shard, SimulatedClient.Ask ask) {
+        return expect("request " + ask.code() + " succeeds", ResponseCode.SUCCESS, shard, ask);
+    }
+
+    Frame expect(String check, int code, String shard, SimulatedClient.Ask ask) {
+        var response = call(shard, ask);
+        stage.require(check, response.code() == code, "code " + response.code() + ", " + response.remark());
+        return response;
+    }
+
+    JsonValue json(String shard, SimulatedClient.Ask ask) {
+        return Json.read(succeed(shard, ask).body());
+    }
+
+    Frame send(QueueId queue, String id, int paddingBytes, MessageProperties properties) {
+        var response = succeed(queue.broker(), ClientRequests.send(queue, id, paddingBytes, properties));
+        stage.cluster.situations().met(Situation.SEND_ACKNOWLEDGED);
+        return response;
+    }
+
+    Frame send(QueueId queue, String id) {
+        return send(queue, id, 8, MessageProperties.NONE);
+    }
+
+    /// Sends enough to seal so many segments.
+    void fill(QueueId queue, int segmentCount) {
+        int bytes = Math.toIntExact(stage.cluster.plan().segmentBytes() / FILLERS_PER_SEGMENT);
+        for (int number = 0; number < FILLERS_PER_SEGMENT * segmentCount; number++)
+            send(queue, "filler-" + stage.world.nanos(), bytes, MessageProperties.NONE);
+    }
+
+    long minOffset(QueueId queue) {
+        return offset(RequestCode.GET_MIN_OFFSET, Names.TOOLS_GROUP, queue);
+    }
+
+    long maxOffset(QueueId queue) {
+        return offset(RequestCode.GET_MAX_OFFSET, Names.TOOLS_GROUP, queue);
+    }
+
+    long offset(int code, String group, QueueId queue) {
+        var ask = ClientRequests.of(code, SimulatedConsumer.queueFields(group, queue));
+        return SimulatedConsumer.number(succeed(queue.broker(), ask), "offset");
+    }
+
+    /// All messages that the queue has.
+    List<StoredMessage> read(QueueId queue) {
+        return read(queue, Subscription.TAG, Subscription.ALL);
+    }
+
+    List<StoredMessage> read(QueueId queue, String filterType, String filter) {
+        var all = new ArrayList<StoredMessage>();
+        long end = maxOffset(queue);
+        long offset = minOffset(queue);
+        while (offset < end) {
+            var pull = ClientRequests.with(
+                    ClientRequests.pull(Names.TOOLS_GROUP, queue, offset, 0), "subscription", filter);
+            var response = call(queue.broker(), ClientRequests.with(pull, "expressionType", filterType));
+            all.addAll(ClientRequests.messages(response));
+            long next = SimulatedConsumer.number(response, "nextBeginOffset");
+            stage.require("a pull advances", next > offset, response.remark() + " in " + queue);
+            offset = next;
+        }
+        return all;
+    }
+
+    static List<String> ids(List<StoredMessage> messages) {
+        return messages.stream().map(ClientRequests::id).toList();
+    }
+}

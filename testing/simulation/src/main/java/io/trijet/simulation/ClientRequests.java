@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.RequestEncoder;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.QueueLockRequest;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.world.VirtualClock;
+import io.trijet.world.World;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Builds the requests that several workloads send, and decodes the messages in their responses.
+final class ClientRequests {
+    /// The attributes of a topic that outlives every log.
+    static final String KEPT = "+reserve.time=87600";
+
+    private ClientRequests() {}
+
+    /// The correct wall-clock time.
+    static long wallMillis(World world) {
+        return VirtualClock.FIRST_WALL_MILLIS + world.nanos() / RunPlan.MILLI;
+    }
+
+    static SimulatedClient.Ask of(Request.Encodable request) {
+        var frame = RequestEncoder.frame(request);
+        return of(frame.code(), frame.fields(), frame.body());
+    }
+
+    static SimulatedClient.Ask of(int code, String... namesAndValues) {
+        return of(code, Fields.of(namesAndValues), Response.NO_BODY);
+    }
+
+    static SimulatedClient.Ask of(int code, Fields.Builder fields) {
+        return of(code, fields.build(), Response.NO_BODY);
+    }
+
+    static SimulatedClient.Ask of(int code, Fields fields, MemorySegment body) {
+        return new SimulatedClient.Ask(code, fields, body, SendProtocol.TIMEOUT_NANOS);
+    }
+
+    /// The same request with one field added or replaced.
+    static SimulatedClient.Ask with(SimulatedClient.Ask ask, String name, String value) {
+        var fields = Fields.builder().add(name, value);
+        ask.fields().forEach((other, text) -> {
+            if (!other.equals(name)) fields.add(other, text);
+        });
+        return new SimulatedClient.Ask(ask.code(), fields.build(), ask.body(), ask.timeoutNanos());
+    }
+
+    static SimulatedClient.Ask send(QueueId queue, String id, int paddingBytes, MessageProperties properties) {
+        var load =
+                new SendProtocol.Load(queue, List.of(new SendProtocol.Draft(id, MessageBodies.of(id, paddingBytes))));
+        return SendProtocol.ask(load, properties.with(PropertyNames.UNIQUE_KEY, id), 1, 0);
+    }
+
+    static SimulatedClient.Ask pull(String group, QueueId queue, long offset, long holdMillis) {
+        int sysFlag = PullSysFlag.SUBSCRIPTION | (holdMillis > 0 ? PullSysFlag.SUSPEND : 0);
+        var fields =
+                SimulatedConsumer.pull(SimulatedConsumer.queueFields(group, queue), offset, 32, sysFlag, holdMillis);
+        return of(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY);
+    }
+
+    static SimulatedClient.Ask pop(String group, QueueId queue, long invisibleMillis, long pollMillis) {
+        var all = Subscription.ofTags(queue.topic(), Subscription.ALL, 0);
+        var pop = new Request.Pop(group, queue.topic(), -1, 32, invisibleMillis, pollMillis, false, all, false, "");
+        return with(of(pop), "bname", queue.broker());
+    }
+
+    static SimulatedClient.Ask sendBack(String group, StoredMessage message, int maxRetries) {
+        var topic = message.properties().get(PropertyNames.RETRY_TOPIC).orElse(message.topic());
+        return of(new Request.SendBack(
+                message.physicalOffset(), group, 0, Optional.of(topic), OptionalInt.of(maxRetries)));
+    }
+
+    /// `code` says whether to lock or to unlock.
+    static SimulatedClient.Ask lock(int code, String group, String clientId, QueueId queue) {
+        var queues = List.of(new MessageQueue(queue.topic(), queue.broker(), queue.queueId()));
+        return of(code, Fields.NONE, new QueueLockRequest(group, clientId, queues).encode());
+    }
+
+    /// The messages of a response; none if it is an error.
+    static List<StoredMessage> messages(Frame response) {
+        if (response.code() != ResponseCode.SUCCESS) return List.of();
+        var all = new ArrayList<StoredMessage>();
+        for (long at = 0; at < response.body().byteSize(); at += all.getLast().storedBytes())
+            all.add(MessageCodec.decode(response.body(), at));
+        return all;
+    }
+
+    static String id(StoredMessage message) {
+        return message.properties().get(PropertyNames.UNIQUE_KEY).orElseThrow();
+    }
+}

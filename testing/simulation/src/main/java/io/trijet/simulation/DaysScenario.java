@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.name.Names;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.config.TransactionLimits;
+import io.trijet.shard.timer.DelayLevels;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.world.SimulatedNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// The scenario of `Fault.DAYS`: two weeks with little traffic, the default retention and the default delay levels.
+/// Everything that has a time limit must expire at that time, and the nodes must stop growing.
+final class DaysScenario {
+    /// Few checks, because the cluster must run during all of them.
+    static final TransactionLimits CHECKS = new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(10), 2);
+
+    private static final String GROUP = "patient";
+    private static final Duration PROMPTLY = Duration.ofSeconds(3);
+
+    /// For what a periodic task does.
+    private static final Duration SOON = Duration.ofSeconds(45);
+
+    private final ScenarioCluster stage;
+    private final Deadlines deadlines;
+    private final BlockingClient client;
+
+    DaysScenario(ScenarioCluster stage) {
+        this.stage = stage;
+        deadlines = new Deadlines(stage);
+        client = new BlockingClient(stage, "days");
+    }
+
+    void run() throws IOException {
+        stage.form();
+        var diary = stage.createQueue("diary", "", GROUP);
+        expectSilentClientToExpire();
+        expectTransactionToBeGivenUp();
+        expectReceiptToExpire();
+        expectRetries();
+        expectDelayedMessage(stage.createQueue("reminders", ""), 3);
+        expectTopicRetention(diary, stage.chance.nextInt(1, 72));
+        expectTopicRetention(diary, stage.chance.nextInt(73, 120));
+        client.fill(diary, 2);
+        deadlines.expect("the log is deleted", Duration.ofHours(72), SOON, () -> client.minOffset(diary) > 0);
+        deadlines.awaitAll();
+        checkSteadyState(diary);
+        stage.finish();
+        stage.cluster.situations().met(Situation.DAYS_PASSED);
+    }
+
+    private Duration upTo(Duration max) {
+        return Duration.ofMillis(stage.chance.nextLong(60_000, max.toMillis()));
+    }
+
+    private void expectSilentClientToExpire() {
+        var heartbeat = new Heartbeat("silent", List.of("silent"), List.of(), 0, false);
+        var node = stage.any(stage.cluster.members());
+        new BlockingClient(stage, "silent").call(node, ClientRequests.of(new ConsumerRequest.SendHeartbeat(heartbeat)));
+        var expiry = Duration.ofNanos(node.config().limits().get(Limit.CLIENT_EXPIRY));
+        var list = ClientRequests.of(RequestCode.GET_PRODUCER_CONNECTION_LIST, "producerGroup", "silent");
+        deadlines.stayAwake(expiry);
+        deadlines.expect(
+                "a silent client is forgotten",
+                expiry,
+                SOON,
+                () -> client.call(node, list).code() != ResponseCode.SUCCESS);
+    }
+
+    private void expectTransactionToBeGivenUp() {
+        var queue = stage.createQueue("undecided", "");
+        var half = MessageProperties.of(PropertyNames.TRANSACTION_PREPARED, "true")
+                .with(PropertyNames.PRODUCER_GROUP, "gone");
+        client.send(queue, "undecided", 8, half);
+        var givenUp = new QueueId(queue.broker(), Names.TRANSACTION_CHECK_TOPIC, 0);
+        deadlines.expect(
+                "a transaction without a producer is given up",
+                CHECKS.producerWait(),
+                SOON,
+                () -> client.maxOffset(givenUp) == 1,
+                () -> stage.expect("an undecided message is not delivered", client.maxOffset(queue), 0L));
+    }
+
+    private void expectReceiptToExpire() {
+        var queue = stage.createQueue("jobs", "", "poppers");
+        client.send(queue, "job");
+        var invisible = upTo(Duration.ofHours(12));
+        var pop = ClientRequests.pop("poppers", queue, invisible.toMillis(), 100);
+        var popped = new ArrayList<>(PopProtocol.popped(queue.broker(), client.succeed(queue.broker(), pop)));
+        BooleanSupplier isBack =
+                () -> popped.addAll(PopProtocol.popped(queue.broker(), client.call(queue.broker(), pop)));
+        deadlines.expect("a popped message is visible again", invisible, PROMPTLY, isBack, () -> {
+            var stale = PopProtocol.acknowledge("poppers", popped.getFirst());
+            client.expect("an expired receipt is rejected", ResponseCode.NO_MESSAGE, queue.broker(), stale);
+            client.succeed(queue.broker(), PopProtocol.acknowledge("poppers", popped.getLast()));
+        });
+    }
+
+    private void expectRetries() {
+        var queue = stage.createQueue("failures", "");
+        client.send(queue, "failure");
+        fail(queue, 0, stage.chance.nextInt(3) == 0 ? 16 : 4);
+    }
+
+    /// Sends the queue's last message back. The first retry waits for the third delay level.
+    private void fail(QueueId source, int retryCount, int maxRetries) {
+        var message = client.read(source).getLast();
+        stage.expect("retries are counted", message.reconsumeTimes(), retryCount);
+        client.succeed(source.broker(), ClientRequests.sendBack(GROUP, message, maxRetries));
+        if (retryCount == maxRetries) {
+            var letters = client.read(new QueueId(source.broker(), Names.deadLetterTopic(GROUP), 0));
+            stage.expect("the last failure is dead-lettered", BlockingClient.ids(letters), List.of("failure"));
+            return;
+        }
+        var retries = new QueueId(source.broker(), Names.retryTopic(GROUP), 0);
+        deadlines.expect(
+                "a failed message is retried",
+                DelayLevels.DEFAULT.delays().get(2 + retryCount),
+                PROMPTLY,
+                () -> client.maxOffset(retries) == retryCount + 1,
+                () -> fail(retries, retryCount + 1, maxRetries));
+    }
+
+    /// Each of `count` messages is sent when the one before has arrived.
+    private void expectDelayedMessage(QueueId queue, int count) {
+        if (count == 0) return;
+        var delay = stage.chance.nextInt(4) == 0 ? Duration.ofDays(3) : upTo(Duration.ofDays(3));
+        long end = client.maxOffset(queue);
+        client.send(
+                queue,
+                "reminder-" + count,
+                8,
+                MessageProperties.of(PropertyNames.TIMER_DELAY_MILLIS, Long.toString(delay.toMillis())));
+        deadlines.expect(
+                "a delayed message is delivered",
+                delay,
+                PROMPTLY,
+                () -> client.maxOffset(queue) == end + 1,
+                () -> expectDelayedMessage(queue, count - 1));
+    }
+
+    private void expectTopicRetention(QueueId sameLog, int hours) {
+        var queue = new QueueId(sameLog.broker(), "hours-" + hours, 0);
+        stage.create(queue.topic(), "+reserve.time=" + hours);
+        client.send(queue, "expiring");
+        deadlines.expect(
+                "a topic's retention ends",
+                Duration.ofHours(hours),
+                SOON,
+                () -> client.read(queue).isEmpty());
+    }
+
+    /// With the same traffic every day, a node holds no more after ten days than after five.
+    private void checkSteadyState(QueueId diary) {
+        var before = passDays(diary, 5);
+        var after = passDays(diary, 5);
+        before.forEach((what, amount) -> stage.require(
+                "nothing grows with age",
+                after.getOrDefault(what, 0L) <= amount + amount / 4,
+                what + " in " + after + " after " + before));
+    }
+
+    /// Returns the most that any node held at the end of one of these days.
+    private Map<String, Long> passDays(QueueId diary, int count) {
+        var peaks = new TreeMap<String, Long>();
+        var starts = new ArrayList<Long>();
+        for (int day = 0; day < count; day++) {
+            starts.add(client.maxOffset(diary));
+            client.fill(diary, 2);
+            deadlines.advanceTo(stage.world.nanos() + Duration.ofDays(1).toNanos());
+            long first = client.minOffset(diary);
+            stage.require("the last two days are kept", first <= starts.get(Math.max(0, day - 1)), first);
+            for (var member : stage.cluster.members()) measure(member.machine(), peaks);
+        }
+        return peaks;
+    }
+
+    private static void measure(SimulatedNode machine, Map<String, Long> peaks) {
+        var disk = machine.disk();
+        var memory = machine.environment().memory();
+        peaks.merge(
+                "files",
+                disk.tree().stream()
+                        .mapToLong(directory -> directory.names().size())
+                        .sum(),
+                Math::max);
+        peaks.merge("open files", (long) disk.openPaths().size(), Math::max);
+        peaks.merge("disk bytes", disk.totalBytes() - disk.usableBytes(), Math::max);
+        peaks.merge(
+                "heap bytes",
+                Stream.of(MemoryShare.values()).mapToLong(memory::usedBytes).sum(),
+                Math::max);
+    }
+}

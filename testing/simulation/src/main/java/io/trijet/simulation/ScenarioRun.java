@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.simulation.checker.Violation;
+import io.trijet.storage.StorageMetric;
+import io.trijet.world.World;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Runs one seed in which a scenario replaces the usual load: `Fault.FLOOD`, `Fault.DAYS` or `Fault.DRILLS`. These need
+/// a cluster that is otherwise idle, and choose the times of their faults themselves.
+final class ScenarioRun {
+    /// A seed that draws several runs the first.
+    static final List<Fault> SCENARIOS = List.of(Fault.DAYS, Fault.FLOOD, Fault.DRILLS);
+
+    private static final int MAX_VIOLATIONS = 5;
+
+    private final Situations situations = new Situations();
+    private final List<Violation> violations = new ArrayList<>();
+    private final SimulatedCluster cluster;
+    private final ScenarioCluster stage;
+
+    ScenarioRun(World world, RunPlan plan) {
+        cluster = new SimulatedCluster(world, plan, situations, this::violated);
+        stage = new ScenarioCluster(cluster, this::violated);
+    }
+
+    static Optional<Fault> scenario(Set<Fault> faults) {
+        return SCENARIOS.stream().filter(faults::contains).findFirst();
+    }
+
+    /// The kinds that a run of this scenario may have.
+    static Set<Fault> faultsOf(Fault scenario) {
+        var kinds = EnumSet.of(scenario, Fault.LOOPS, Fault.KILL, Fault.POWER_CUT, Fault.BLACKOUT);
+        if (scenario == Fault.FLOOD)
+            kinds.addAll(Set.of(Fault.LEAVE, Fault.PAUSE, Fault.CUT, Fault.RESET, Fault.PROMOTE));
+        if (scenario == Fault.DRILLS) kinds.addAll(Set.of(Fault.WIPE, Fault.USERS));
+        return kinds;
+    }
+
+    RunResult run() {
+        var world = cluster.world();
+        try {
+            perform(cluster.plan().faults());
+        } catch (LivenessChecks.Unmet unmet) {
+            violations.add(unmet.violation());
+        } catch (IOException | RuntimeException | AssertionError e) {
+            violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
+        }
+        situations.addMetrics(cluster.counts());
+        var figures = new RunFigures(
+                world.events(),
+                situations.times(Situation.SEND_ACKNOWLEDGED),
+                stage.count(ReplicationMetric.TERMS_OPENED),
+                stage.count(StorageMetric.TAILS_CUT),
+                cluster.recoveries(),
+                world.nanos());
+        return new RunResult(
+                world.seed(),
+                cluster.plan(),
+                violations,
+                Optional.empty(),
+                situations,
+                world.traceHash(),
+                figures,
+                cluster.sizes().reduced());
+    }
+
+    private void perform(Set<Fault> faults) throws IOException {
+        if (faults.contains(Fault.DAYS)) new DaysScenario(stage).run();
+        else if (faults.contains(Fault.FLOOD)) new FloodScenario(stage).run();
+        else new DrillScenario(stage).run();
+    }
+
+    private void violated(Violation violation) {
+        if (violations.size() < MAX_VIOLATIONS) violations.add(violation);
+    }
+}
