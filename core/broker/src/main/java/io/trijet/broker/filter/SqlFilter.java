@@ -32,12 +32,14 @@ public final class SqlFilter {
 
     private final Expression expression;
     private final int propertyUses;
-    private final int roughBytes;
+    private final int tokens;
+    private final int characters;
 
-    private SqlFilter(Expression expression, int propertyUses, int roughBytes) {
+    private SqlFilter(Expression expression, int propertyUses, int tokens, int characters) {
         this.expression = expression;
         this.propertyUses = propertyUses;
-        this.roughBytes = roughBytes;
+        this.tokens = tokens;
+        this.characters = characters;
     }
 
     /// The filter of a subscription that is not by tags.
@@ -56,8 +58,9 @@ public final class SqlFilter {
         try {
             var parser = new Parser(text);
             var expression = parser.parse();
-            int roughBytes = FIXED_BYTES + TOKEN_BYTES * parser.tokenCount() + 2 * text.length();
-            return new Parsed.Good(new SqlFilter(expression, parser.propertyUses(), roughBytes));
+
+            return new Parsed.Good(
+                    new SqlFilter(expression, parser.propertyUses(), parser.tokenCount(), text.length()));
         } catch (BadExpressionException e) {
             return new Parsed.Bad(String.valueOf(e.getMessage()));
         }
@@ -75,8 +78,13 @@ public final class SqlFilter {
         return (1L + propertyUses) * properties.encodedBytes();
     }
 
+    /// The time that `matches` takes even without properties, as the bytes that could be read meanwhile.
+    public int evaluationBytes() {
+        return FIXED_BYTES + 32 * characters;
+    }
+
     /// Approximate memory use.
     public int roughBytes() {
-        return roughBytes;
+        return FIXED_BYTES + TOKEN_BYTES * tokens + 2 * characters;
     }
 }

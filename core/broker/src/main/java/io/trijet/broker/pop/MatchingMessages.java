@@ -37,7 +37,7 @@ record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReade
             // A long expression takes its time also on a message without properties.
             step.budget()
                     .spendBytes(
-                            filter.get().readBytes(properties) + filter.get().roughBytes());
+                            filter.get().readBytes(properties) + filter.get().evaluationBytes());
             return filter.get().matches(properties);
         }
         step.budget().spendBytes(wanted.expression().length());
