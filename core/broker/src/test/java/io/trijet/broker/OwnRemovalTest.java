@@ -93,7 +93,7 @@ final class OwnRemovalTest {
                     .disk()
                     .faults()
                     .stallUntil(cluster.world.nanos() + Duration.ofSeconds(15).toNanos());
-        cluster.pass(Duration.ofSeconds(180));
+        cluster.pass(Duration.ofMinutes(3));
 
         assertThat(cluster.node(0).broker().nodeList()).isEqualTo(next);
     }

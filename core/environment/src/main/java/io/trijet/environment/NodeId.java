@@ -2,8 +2,8 @@
 package io.trijet.environment;
 
 import org.jspecify.annotations.Nullable;
-/// The name of a node, unique in its cluster: `n0`.
 
+/// The name of a node, unique in its cluster: `n0`.
 public record NodeId(String name) implements Comparable<NodeId> {
     @Override
     public int compareTo(NodeId other) {

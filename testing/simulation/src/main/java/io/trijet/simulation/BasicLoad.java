@@ -2,8 +2,8 @@
 package io.trijet.simulation;
 
 import java.util.random.RandomGenerator;
-/// The basic load of a run: plain producers and consumers on one topic. `pauseNanos` spaces a producer's sends.
 
+/// The basic load of a run: plain producers and consumers on one topic. `pauseNanos` spaces a producer's sends.
 record BasicLoad(int queues, int producers, int consumers, int maxBodyBytes, long pauseNanos, boolean hasTransactions) {
     /// Few messages, but as large as in any run, so that retention still has something to delete.
     static final BasicLoad LIGHT = new BasicLoad(1, 1, 1, 2048, 30 * RunPlan.MILLI, false);

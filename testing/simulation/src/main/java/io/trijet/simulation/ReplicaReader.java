@@ -3,12 +3,12 @@ package io.trijet.simulation;
 
 import io.trijet.broker.node.ReplicaProbe;
 import io.trijet.broker.view.NodeView;
-/// Reads the replicas of one member for checkers, operators and tests. It never refreshes the view on which the node
-/// acts, and schedules nothing, so reading does not change the run.
 import io.trijet.replication.Leadership;
 import java.util.Optional;
 import java.util.function.Function;
 
+/// Reads the replicas of one member for checkers, operators and tests. It never refreshes the view on which the node
+/// acts, and schedules nothing, so reading does not change the run.
 final class ReplicaReader {
     private final SimulatedMember member;
     private boolean readsPublished;

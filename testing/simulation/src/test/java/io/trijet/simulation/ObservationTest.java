@@ -2,7 +2,6 @@
 package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// Checking a cluster does not change what it does.
 
 import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.checker.LogGrowth;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// Checking a cluster does not change what it does.
 final class ObservationTest {
     @Test
     @Tag("long")

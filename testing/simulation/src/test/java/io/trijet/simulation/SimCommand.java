@@ -2,13 +2,13 @@
 package io.trijet.simulation;
 
 import java.io.ByteArrayOutputStream;
-/// The exit code and standard output of `trijet sim`, run in this JVM with real clocks that stand still.
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine;
 
+/// The exit code and standard output of `trijet sim`, run in this JVM with real clocks that stand still.
 public record SimCommand(int exitCode, String output) {
     public static SimCommand run(List<String> arguments) {
         var out = new ByteArrayOutputStream();

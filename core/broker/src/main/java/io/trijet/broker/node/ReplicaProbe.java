@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-/// Reads the current state of one replica, on its lane. Unlike `ViewPublisher` it publishes nothing, so no decision of
-/// the node depends on when or how often it is used.
 import io.trijet.broker.view.NodeView.ShardView;
 import io.trijet.replication.Leadership;
 
+/// Reads the current state of one replica, on its lane. Unlike `ViewPublisher` it publishes nothing, so no decision of
+/// the node depends on when or how often it is used.
 public final class ReplicaProbe {
     private final ShardParts parts;
     private final ShardServices services;

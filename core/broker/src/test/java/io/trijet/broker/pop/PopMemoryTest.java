@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PopMemoryTest {
     private static final int BODY_BYTES = 256 << 10;
     /// So many fill the memory.
-    private static final int AT_ONCE = (int) (PopMemory.MAX_BYTES.standard() / BODY_BYTES);
+    private static final int AT_ONCE = PopMemory.MAX_BYTES.standard() / BODY_BYTES;
 
     private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
 

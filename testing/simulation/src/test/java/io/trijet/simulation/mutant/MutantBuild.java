@@ -3,8 +3,6 @@ package io.trijet.simulation.mutant;
 
 import java.io.File;
 import java.io.IOException;
-/// Compiles patched source files against a checkout that was built with its tests. Thread-safe. The compiler runs in
-/// this JVM, so it warms up and indexes the jars only once.
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
+/// Compiles patched source files against a checkout that was built with its tests. Thread-safe. The compiler runs in
+/// this JVM, so it warms up and indexes the jars only once.
 final class MutantBuild {
     private final Path root;
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

@@ -2,8 +2,6 @@
 package io.trijet.simulation.mutant;
 
 import java.io.IOException;
-/// The command `trijet mutants`: tries the selected mutants on all processors, and prints a table row for each as it
-/// finishes. The script `mutants/hunt` builds it, starts it in the checkout's root, and has the help text.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +24,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/// The command `trijet mutants`: tries the selected mutants on all processors, and prints a table row for each as it
+/// finishes. The script `mutants/hunt` builds it, starts it in the checkout's root, and has the help text.
 @Command(name = "mutants", exitCodeOnExecutionException = MutantHunt.BROKEN_EXIT_CODE)
 final class MutantHunt implements Callable<Integer> {
     static final int BROKEN_EXIT_CODE = 70;

@@ -2,14 +2,6 @@
 package io.trijet.simulation.mutant;
 
 import java.io.IOException;
-/// One planted fault: a unified diff below a head with these lines.
-///
-/// ```
-/// Mutant: what is wrong
-/// Caught by: sim OPTIONS | test MODULE CLASS[#METHOD]
-/// Seeds: how many the simulator may need
-/// Hint: the seed or test method that caught it last time (optional)
-/// ```
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
+/// One planted fault: a unified diff below a head with these lines.
+///
+/// ```
+/// Mutant: what is wrong
+/// Caught by: sim OPTIONS | test MODULE CLASS[#METHOD]
+/// Seeds: how many the simulator may need
+/// Hint: the seed or test method that caught it last time (optional)
+/// ```
 record MutantPatch(Path file, List<String> lines) {
     private static final String SUFFIX = ".patch";
 

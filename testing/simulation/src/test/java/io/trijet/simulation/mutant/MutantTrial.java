@@ -5,9 +5,6 @@ import io.trijet.simulation.Main;
 import io.trijet.simulation.SimCommand;
 import java.io.File;
 import java.io.IOException;
-/// Finds out whether one mutant is caught: by a seed or a test that fails with the patch and passes without it.
-///
-/// Patched code runs in child JVMs. The hint of the patch is tried first, so a search is needed only once it is stale.
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +19,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+/// Finds out whether one mutant is caught: by a seed or a test that fails with the patch and passes without it.
+///
+/// Patched code runs in child JVMs. The hint of the patch is tried first, so a search is needed only once it is stale.
 final class MutantTrial {
     private static final List<String> JVM_OPTIONS = List.of(
             "-ea",

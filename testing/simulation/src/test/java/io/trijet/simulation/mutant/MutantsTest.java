@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-/// The planted faults of `./trijet mutants` fit the sources as they are now: whether each is noticed is a
-/// longer hunt.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/// The planted faults of `./trijet mutants` fit the sources as they are now: whether each is noticed is a
+/// longer hunt.
 final class MutantsTest {
     private static final Path ROOT = Path.of("..", "..");
     private static final String HEAD = "Mutant: b is lost\nCaught by: sim --mode raft\nSeeds: 3\n";
