@@ -94,6 +94,12 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--mode", paramLabel = "MODE", description = "raft, sync or async (default: raft)")
     private ClusterMode mode = ClusterMode.RAFT;
 
+    @Option(
+            names = "--server",
+            description = "run the nodes as on a server, with four event loops and G1,"
+                    + " and inject faults while thousands of sends are in flight")
+    private boolean isServer;
+
     @Option(names = "--report", paramLabel = "FILE", description = "write all runs to one HTML file with timelines")
     private Optional<Path> report = Optional.empty();
 
@@ -113,6 +119,8 @@ public final class ChaosCommand implements Callable<Integer> {
         var results = new ArrayList<ChaosResult>();
         try (var files = security.open(place.path())) {
             settings = files.security().settings();
+            if (isServer && (mode != ClusterMode.RAFT || !settings.isEmpty()))
+                throw usage("--server needs mode raft, without users or TLS");
             if (random) runRandom(results);
             else for (var scenario : wanted()) results.add(run(scenario));
         }
@@ -177,7 +185,7 @@ public final class ChaosCommand implements Callable<Integer> {
         if (!missing.isEmpty())
             return ChaosResult.without(scenario.name(), mode.word(), Verdict.NOT_RUN, "needs " + missing);
         try {
-            return new ChaosRun(scenario, mode, place.path(), settings, output::report).run();
+            return new ChaosRun(scenario, mode, place.path(), settings, isServer, output::report).run();
         } catch (Failure | IOException e) {
             return ChaosResult.without(scenario.name(), mode.word(), Verdict.BROKEN, "not finished: " + e.getMessage());
         }

@@ -12,6 +12,7 @@ import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeCommand;
+import io.trijet.harness.cluster.ServerProfile;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.MessageBody;
 import io.trijet.harness.evidence.MessagePlace;
@@ -87,15 +88,24 @@ final class ChaosRun {
     private final ClusterMode mode;
     private final Path below;
     private final Map<String, String> settings;
+    private final boolean isServer;
     private final Consumer<String> progress;
 
-    /// `settings` are further keys of the nodes' configuration.
-    ChaosRun(Scenario scenario, ClusterMode mode, Path below, Map<String, String> settings, Consumer<String> progress) {
+    /// `settings` are further keys of the nodes' configuration. `isServer` selects the `ServerProfile`.
+    ChaosRun(
+            Scenario scenario,
+            ClusterMode mode,
+            Path below,
+            Map<String, String> settings,
+            boolean isServer,
+            Consumer<String> progress) {
         this.scenario = scenario;
         this.mode = mode;
         this.below = below;
         this.settings = new TreeMap<>(SETTINGS);
         this.settings.putAll(settings);
+        if (isServer) this.settings.putAll(ServerProfile.SETTINGS);
+        this.isServer = isServer;
         this.progress = progress;
     }
 
@@ -110,7 +120,7 @@ final class ChaosRun {
     }
 
     private NodeCommand command() throws IOException {
-        var usual = NodeCommand.ofThisProcess();
+        var usual = isServer ? ServerProfile.applyTo(NodeCommand.ofThisProcess()) : NodeCommand.ofThisProcess();
         return scenario.needs().contains(Prerequisite.FAKETIME) ? ClockJump.command(usual, below) : usual;
     }
 
@@ -135,7 +145,8 @@ final class ChaosRun {
             awaitBegun(List.of(all, tagged, selecting), producers);
             trial.hold(WARM_UP);
             runLog.note("sent and consumed: " + producers.acknowledgedCount());
-            trial.play(scenario.steps());
+            if (isServer) LoadedFaults.play(trial, scenario.steps());
+            else trial.play(scenario.steps());
             trial.play("heal, settle");
             trial.hold(COOL_DOWN);
             var sent = producers.stop();

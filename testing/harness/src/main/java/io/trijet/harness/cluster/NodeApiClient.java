@@ -98,7 +98,7 @@ public final class NodeApiClient implements AutoCloseable {
         return replication(node, QUICK);
     }
 
-    private ReplicationReport replication(NodePlan node, Duration deadline)
+    public ReplicationReport replication(NodePlan node, Duration deadline)
             throws IOException, Rejected, InterruptedException {
         return ReplicationReport.of(get(node, "/v1/replication", deadline));
     }

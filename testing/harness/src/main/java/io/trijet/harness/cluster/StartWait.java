@@ -24,7 +24,7 @@ public final class StartWait {
     private static final Duration LONGEST = Duration.ofMinutes(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(1_500);
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final String REJECTS = "clients are refused: ";
 
     private final Function<NodePlan, NodeProcess> processes;

@@ -26,6 +26,7 @@ public record VerificationResult(
         long outOfOrder,
         @Nullable Boolean replicasIdentical) {
     private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(30);
+    private static final Duration RESPONDS_WITHIN = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
 
     public static VerificationResult of(
@@ -107,7 +108,7 @@ public record VerificationResult(
         var accounts = new HashMap<NodePlan, ReplicationReport>();
         for (var node : plan.nodes()) {
             try {
-                accounts.put(node, http.replication(node));
+                accounts.put(node, http.replication(node, RESPONDS_WITHIN));
             } catch (NodeApiClient.Rejected e) {
                 throw new IOException(node.name() + " did not report its status: " + e.detail(), e);
             }

@@ -2,6 +2,7 @@
 package io.trijet.harness.overload;
 
 import io.trijet.harness.cluster.CleanUp;
+import io.trijet.harness.cluster.QuickCompiler;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
@@ -19,7 +20,6 @@ record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseab
             "-Xms3g",
             "-Xmx3g",
             "-Xmn2g",
-            "-XX:+AlwaysPreTouch",
             "-XX:+UseTransparentHugePages",
             "-XX:MaxTenuringThreshold=1",
             "-XX:MaxDirectMemorySize=2g",
@@ -31,6 +31,8 @@ record GeneratorProcess(Process process, CleanUp cleanUp) implements AutoCloseab
 
     static GeneratorProcess start() throws Failure {
         var command = new ArrayList<>(JVM_OPTIONS);
+        command.addAll(QuickCompiler.inheritedOptions());
+        if (!QuickCompiler.isChosen()) command.add("-XX:+AlwaysPreTouch");
         command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), LoadGenerator.class.getName()));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);

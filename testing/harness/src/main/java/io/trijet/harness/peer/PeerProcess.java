@@ -2,6 +2,7 @@
 package io.trijet.harness.peer;
 
 import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.QuickCompiler;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -36,6 +37,7 @@ public record PeerProcess(String title, Path log, Process process) {
         var line = new ArrayList<String>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         line.addAll(FLAGS);
+        line.addAll(QuickCompiler.inheritedOptions());
         line.addAll(program.options());
         // Some programs write under the user's home directory, and leave unpacked files in the temporary
         // directory when they are killed.

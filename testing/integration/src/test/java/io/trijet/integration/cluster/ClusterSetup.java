@@ -7,6 +7,7 @@ import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.PeerAddresses;
 import io.trijet.harness.cluster.PortPlan;
+import io.trijet.harness.cluster.ServerProfile;
 import io.trijet.harness.cluster.TemporaryCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class ClusterSetup {
     private PeerAddresses ways = PeerAddresses.direct();
     private RouteRefresh refresh = RouteRefresh.QUICK;
     private boolean hasSparePorts;
+    private boolean isServer;
 
     ClusterSetup(ClusterMode mode, int nodes) {
         shape = new ClusterShape(mode, nodes, mode.defaultShards(), ClusterPlan.Flush.SYNC);
@@ -51,6 +53,12 @@ public final class ClusterSetup {
     /// With long time-outs between the nodes: for tests in which no failure has to be detected in time.
     public ClusterSetup patient() {
         return with(PATIENT);
+    }
+
+    /// With the event loops and the collector of the `ServerProfile`. A `ServerLoad` requires this.
+    public ClusterSetup onServers() {
+        isServer = true;
+        return with(ServerProfile.SETTINGS);
     }
 
     /// The directory may hold a stopped cluster. It is gone in the end.
@@ -95,7 +103,8 @@ public final class ClusterSetup {
         var options = new TemporaryCluster.Options(shape, directory, ways, settings, hosts);
         var spare =
                 hasSparePorts ? Optional.of(PortPlan.startingAt(TestCluster.freeBlock())) : Optional.<PortPlan>empty();
-        return new TestCluster(TemporaryCluster.formatted(options, command), spare, refresh);
+        var nodes = isServer ? ServerProfile.applyTo(command) : command;
+        return new TestCluster(TemporaryCluster.formatted(options, nodes), spare, refresh);
     }
 
     /// Returns when everyone is in sync, and each broker name is with its preferred leader.

@@ -10,6 +10,7 @@ import io.trijet.tools.cli.CommandLineProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,11 +39,23 @@ public final class Programs {
         }
     }
 
-    /// For commands in this process that start nodes and tools: they find them as under the launcher.
-    public static void useBuild() {
-        System.setProperty("trijet.node.arguments", BUILD.resolve("server.args").toString());
+    /// For commands in this process that start nodes and tools: they find them as under the launcher, but without
+    /// the optimizing compiler.
+    public static void useBuild() throws IOException {
+        var node = shortLivedArguments("server");
+        System.setProperty("trijet.node.arguments", node);
         System.setProperty(
-                "trijet.harness.arguments", BUILD.resolve("harness.args").toString());
+                "trijet.harness.arguments", shortLivedArguments("harness", "\"-Dtrijet.node.arguments=" + node + "\""));
+    }
+
+    /// Returns the path of a temporary argument file for that program.
+    private static String shortLivedArguments(String module, String... options) throws IOException {
+        var lines = new ArrayList<>(Files.readAllLines(BUILD.resolve(module + ".args")));
+        lines.addAll(SHORT_LIVED);
+        lines.addAll(List.of(options));
+        var file = Files.createTempFile("trijet-" + module, ".args");
+        file.toFile().deleteOnExit();
+        return Files.write(file, lines).toString();
     }
 
     /// `options` are for the JVM.

@@ -18,6 +18,7 @@ import io.trijet.harness.cluster.RestartableNodes;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
 import io.trijet.harness.evidence.VerificationResult;
+import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.protocol.Permission;
@@ -33,6 +34,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +55,7 @@ public final class TestCluster implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(20);
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("MMdd-HHmmss.SSS", Locale.ROOT);
     private static final Pattern LINGERING = Pattern.compile("node (drain|remove|replace)\\b.*");
     private static final Queue<PortBlock> CLAIMED = new ConcurrentLinkedQueue<>();
@@ -146,6 +148,11 @@ public final class TestCluster implements AutoCloseable {
 
     public NodeProcess process(String name) {
         return cluster.process(node(name));
+    }
+
+    /// The latest process of each node that was started, alive or not.
+    public Collection<NodeProcess> processes() {
+        return cluster.processes().all();
     }
 
     public void launch(String name) throws ClusterException, InterruptedException {
@@ -267,7 +274,12 @@ public final class TestCluster implements AutoCloseable {
 
     /// Of each broker name, as a node has it.
     public List<ShardReport> replications(String name) throws IOException, InterruptedException {
-        return cluster.replication(node(name))
+        // A busy node can miss the short time-out of a single request.
+        return Polling.ask(
+                        ANSWERS_WITHIN,
+                        POLL,
+                        () -> cluster.replication(node(name)),
+                        report -> report.isPresent() || process(name).state() != NodeProcess.State.RUNNING)
                 .orElseThrow(() -> new IOException(name + " is not responding"))
                 .shards();
     }
@@ -326,7 +338,8 @@ public final class TestCluster implements AutoCloseable {
 
     /// Nothing acknowledged is lost, misplaced or out of order on these nodes, or without names on any; they hold the
     /// same bytes, and no term had two leaders.
-    public void requireSound(String topic, List<Acknowledged> acknowledged, String... names) throws Exception {
+    public VerificationResult requireSound(String topic, List<Acknowledged> acknowledged, String... names)
+            throws Exception {
         assertThat(acknowledged).isNotEmpty();
         var nodes = names.length == 0
                 ? plan().nodes()
@@ -341,6 +354,7 @@ public final class TestCluster implements AutoCloseable {
         assertThat(proof.outOfOrder()).as("out of order").isZero();
         assertThat(proof.replicasIdentical()).as("replicas are identical").isTrue();
         assertThat(cluster.leaders().contested()).as("terms with two leaders").isEmpty();
+        return proof;
     }
 
     /// The checksum of one node's log of the first broker name.

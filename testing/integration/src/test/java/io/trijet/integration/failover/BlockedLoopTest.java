@@ -10,6 +10,7 @@ import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// One of a node's four event loops hangs while the others run, and no watchdog kills the node. Needs root.
 @Tag("long")
+@Tag("needs:strace")
 final class BlockedLoopTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.of(1_000));
@@ -35,27 +37,31 @@ final class BlockedLoopTest {
     @Test
     void a_broker_name_on_another_loop_of_that_node_gets_a_leader_that_clients_can_reach() throws Exception {
         assumeTrue(Prerequisite.STRACE.isMet(), Prerequisite.STRACE.text());
-        try (var cluster = TestCluster.raft().with("loops", "4").start()) {
+        try (var cluster = TestCluster.raft().onServers().start()) {
             var brokerNames = cluster.plan().brokerNames();
             cluster.createTopic(topic, 4);
+            var load = ServerLoad.on(cluster);
             try (var traffic = cluster.send(topic, PACE)) {
                 Sends.awaitFromEach(traffic, brokerNames);
-                var before = cluster.leader(brokerNames.getFirst());
+                load.during(() -> {
+                    var before = cluster.leader(brokerNames.getFirst());
 
-                var blocker =
-                        blockLastLoop(cluster.process(before.node().name()).pid());
-                try {
-                    assertThat(cluster.awaitLeaderAfter(brokerNames.getFirst(), before)
-                                    .node())
-                            .isNotEqualTo(before.node());
-                    Sends.awaitMore(traffic, brokerNames);
-                } finally {
-                    blocker.end();
-                }
+                    var blocker =
+                            blockLastLoop(cluster.process(before.node().name()).pid());
+                    try {
+                        assertThat(cluster.awaitLeaderAfter(brokerNames.getFirst(), before)
+                                        .node())
+                                .isNotEqualTo(before.node());
+                        Sends.awaitMore(traffic, brokerNames);
+                    } finally {
+                        blocker.end();
+                    }
+                });
 
                 traffic.stop();
                 cluster.bringBack();
                 cluster.requireSound(topic, traffic.acknowledged());
+                load.requireSound();
             }
         }
     }

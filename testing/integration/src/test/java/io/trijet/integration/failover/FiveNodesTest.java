@@ -7,6 +7,7 @@ import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.OptionalInt;
@@ -23,20 +24,25 @@ final class FiveNodesTest {
 
     @Test
     void all_broker_names_take_messages_after_two_of_five_nodes_died_at_once() throws Exception {
-        try (var cluster = TestCluster.of(ClusterMode.RAFT, 5).brokerNames(5).start()) {
+        try (var cluster =
+                TestCluster.of(ClusterMode.RAFT, 5).brokerNames(5).onServers().start()) {
             cluster.createTopic(topic, 2);
             var plan = cluster.plan();
+            var load = ServerLoad.on(cluster);
             try (var traffic = cluster.send(topic, PACE)) {
                 Sends.awaitFromEach(traffic, plan.brokerNames());
                 var dead = plan.brokerNames().subList(0, 2);
                 var leaders = new ArrayList<Leaders.Leader>();
                 for (var brokerName : dead) leaders.add(cluster.leader(brokerName));
-                for (var leader : leaders) cluster.kill(leader.node().name());
-                for (int i = 0; i < dead.size(); i++) cluster.awaitLeaderAfter(dead.get(i), leaders.get(i));
+                load.during(() -> {
+                    for (var leader : leaders) cluster.kill(leader.node().name());
+                    for (int i = 0; i < dead.size(); i++) cluster.awaitLeaderAfter(dead.get(i), leaders.get(i));
+                });
                 Sends.awaitMore(traffic, plan.brokerNames());
                 traffic.stop();
                 cluster.bringBack();
                 cluster.requireSound(topic, traffic.acknowledged());
+                load.requireSound();
             }
         }
     }

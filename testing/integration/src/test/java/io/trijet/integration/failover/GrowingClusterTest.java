@@ -8,6 +8,7 @@ import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -32,42 +33,53 @@ final class GrowingClusterTest {
 
     @Test
     void three_nodes_become_five_and_three_others() throws Exception {
-        try (TestCluster cluster =
-                TestCluster.raft().with("add-broker-names-after", "0s").start()) {
+        try (TestCluster cluster = TestCluster.raft()
+                .with("add-broker-names-after", "0s")
+                .onServers()
+                .start()) {
             cluster.createTopic("growing", 4);
+            var load = ServerLoad.on(cluster);
             try (SendingApplication traffic = cluster.send("growing", PACE)) {
                 List<String> added = cluster.add(2);
                 for (String name : added) cluster.launch(name);
-                assertThat(cluster.trijet("node", "add", "n3", "n4")).contains("node 'n3' is not in the cluster yet");
-                assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
-                        .startsWith("0 ")
-                        .contains("any 1 of them may fail", "each broker name is replicated on 3 nodes");
-                for (String name : added) cluster.awaitReady(name);
+                assertThat(cluster.trijetHere("node", "add", "n3", "n4"))
+                        .contains("node 'n3' is not in the cluster yet");
+                load.during(() -> {
+                    assertThat(cluster.trijetHere("node", "add", cluster.at("n3"), cluster.at("n4")))
+                            .startsWith("0 ")
+                            .contains("any 1 of them may fail", "each broker name is replicated on 3 nodes");
+                    for (String name : added) cluster.awaitReady(name);
+                });
                 Sends.awaitMore(traffic);
                 keepThreeCopies(cluster, traffic);
 
-                kill(cluster, "n0");
-                kill(cluster, "n1");
-                Sends.awaitMore(traffic);
-                assertThat(cluster.trijet("node", "remove", "n3", "n4", "--dry-run"))
+                load.during(() -> {
+                    kill(cluster, "n0");
+                    kill(cluster, "n1");
+                    Sends.awaitMore(traffic);
+                });
+                assertThat(cluster.trijetHere("node", "remove", "n3", "n4", "--dry-run"))
                         .contains("n0 is down");
-                assertThat(cluster.trijet("node", "remove", "n0", "n1", "n2", "--dry-run"))
+                assertThat(cluster.trijetHere("node", "remove", "n0", "n1", "n2", "--dry-run"))
                         .contains("two voters tolerate no failure");
-                assertThat(cluster.trijet("node", "remove", "n0", "n1"))
+                assertThat(cluster.trijetHere("node", "remove", "n0", "n1"))
                         .startsWith("0 ")
                         .contains("n2, n3, n4", "n0, n1 left");
                 kill(cluster, "n2");
                 String successor = cluster.add(1).getFirst();
                 cluster.launch(successor);
-                assertThat(cluster.trijet("node", "replace", "n2", "--with", cluster.at(successor), "--dry-run"))
+                assertThat(cluster.trijetHere("node", "replace", "n2", "--with", cluster.at(successor), "--dry-run"))
                         .contains("voters would be: n3, n4, n5");
-                assertThat(cluster.trijet("node", "replace", "n2", "--with", cluster.at(successor)))
-                        .startsWith("0 ")
-                        .contains("voters: n3, n4, n5; any 1 of them may fail", "n2 left the cluster");
-                Sends.awaitMore(traffic);
+                load.during(() -> {
+                    assertThat(cluster.trijetHere("node", "replace", "n2", "--with", cluster.at(successor)))
+                            .startsWith("0 ")
+                            .contains("voters: n3, n4, n5; any 1 of them may fail", "n2 left the cluster");
+                    Sends.awaitMore(traffic);
+                });
                 traffic.stop();
                 requireNoFailure(traffic);
                 cluster.requireSound("growing", traffic.acknowledged(), "n3", "n4", "n5");
+                load.requireSound("n3", "n4", "n5");
             }
         }
     }
@@ -93,14 +105,14 @@ final class GrowingClusterTest {
         describeAndDeleteGroup(cluster, without.getFirst());
         Sends.awaitMore(traffic);
         requireNoFailure(traffic);
-        assertThat(cluster.trijet("node", "copies", "all"))
+        assertThat(cluster.trijetHere("node", "copies", "all"))
                 .startsWith("0 ")
                 .contains("replicated on all nodes", "broker name broker-c: n0, n1, n2, n3, n4");
     }
 
     /// `node` lacks a replica of one broker name.
     private void describeAndDeleteGroup(TestCluster cluster, String node) throws Exception {
-        assertThat(cluster.trijet("group", "create", "failing")).startsWith("0 ");
+        assertThat(cluster.trijetHere("group", "create", "failing")).startsWith("0 ");
         cluster.createTopic("%DLQ%failing", 1);
         assertThat(cluster.trijet("send", "%DLQ%failing", "--body", "x", "--count", "9"))
                 .startsWith("0 ");
@@ -110,7 +122,7 @@ final class GrowingClusterTest {
                                 .asInt())
                         .isEqualTo(9));
 
-        assertThat(cluster.trijet("group", "delete", "failing")).startsWith("0 ");
+        assertThat(cluster.trijetHere("group", "delete", "failing")).startsWith("0 ");
         TestCluster.await("a deletion in the history, and no creation after it")
                 .untilAsserted(() -> assertThat(cluster.get(node, "/v1/console/history")
                                 .path("events")
@@ -126,7 +138,7 @@ final class GrowingClusterTest {
         try (TestCluster cluster = TestCluster.raft().start()) {
             cluster.createTopic("growing", 4);
             try (SendingApplication traffic = cluster.send("growing", PACE)) {
-                assertThat(cluster.trijet("node", "copies", "5")).startsWith("0 ");
+                assertThat(cluster.trijetHere("node", "copies", "5")).startsWith("0 ");
                 List<String> added = cluster.add(2, "join = auto");
                 for (String name : added) cluster.launch(name);
                 for (String name : added) cluster.awaitReady(name);
@@ -145,7 +157,7 @@ final class GrowingClusterTest {
                 cluster.startAndAwait("n4");
                 awaitVoters(cluster, "n0", "n1", "n2", "n3", "n4");
 
-                assertThat(cluster.trijet("node", "remove", "n3", "n4", "--linger", "3"))
+                assertThat(cluster.trijetHere("node", "remove", "n3", "n4", "--linger", "3"))
                         .startsWith("0 ")
                         .contains("n3, n4 left");
                 cluster.kill("n4");

@@ -5,6 +5,7 @@ import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.GrpcClients;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.GrpcTraffic;
+import io.trijet.integration.traffic.ServerLoad;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,15 +18,17 @@ final class GrpcFailoverTest {
 
     @Test
     void clients_do_not_notice_that_leaders_die() throws Exception {
-        try (var cluster = TestCluster.raft().start()) {
+        try (var cluster =
+                TestCluster.raft().onServers().with(GrpcTraffic.SETTINGS).start()) {
             String warm = Clients.unique("warm");
             cluster.createTopic(warm, 1);
             GrpcClients.awaitFirstSends(cluster.plan().grpcEndpoints(), warm);
+            var load = ServerLoad.on(cluster);
             try (var traffic = GrpcTraffic.start(cluster)) {
                 traffic.awaitMore();
                 for (int i = 0; i < KILLS; i++) {
                     var leader = cluster.leader(cluster.plan().brokerNames().get(i % GROUPS));
-                    cluster.kill(leader.node().name());
+                    load.during(() -> cluster.kill(leader.node().name()));
                     traffic.awaitMore();
                     cluster.bringBack();
                     // The next leader's clients turn to it.
@@ -34,6 +37,7 @@ final class GrpcFailoverTest {
                 }
                 traffic.requireUndisturbed();
             }
+            load.requireSound();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.integration.client.GrpcClients;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.GrpcTraffic;
+import io.trijet.integration.traffic.ServerLoad;
 import io.trijet.integration.tree.SourceTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// repository's history; the released version is built once, which takes minutes.
 @Tag("long")
 final class GrpcUpgradeTest {
+
+    /// A released node can exit when more than 1,024 sends to one broker name wait for their acknowledgement.
+    private static final int IN_FLIGHT = 2_700;
 
     @TempDir
     private Path directory;
@@ -55,7 +59,11 @@ final class GrpcUpgradeTest {
         var arguments = Files.copy(released(commit), directory.resolve("node.args"));
         var present = Programs.node();
         var command = new NodeCommand(present.java(), List.of("@" + arguments, "-XX:TieredStopAtLevel=1"));
-        try (var cluster = TestCluster.raft().startedBy(command).start();
+        try (var cluster = TestCluster.raft()
+                        .startedBy(command)
+                        .onServers()
+                        .with(GrpcTraffic.SETTINGS)
+                        .start();
                 var clients = new GrpcClients(cluster.plan().grpcEndpoints(), true)) {
             cluster.createTopic("held", 1);
             GrpcClients.awaitFirstSends(cluster.plan().grpcEndpoints(), "held");
@@ -63,6 +71,7 @@ final class GrpcUpgradeTest {
             var held = new ArrayList<MessageView>();
             TestCluster.await("a message").until(() -> held.addAll(consumer.receive(1, Duration.ofHours(1))));
 
+            var load = ServerLoad.on(cluster, IN_FLIGHT);
             try (var traffic = GrpcTraffic.start(cluster)) {
                 traffic.awaitMore();
                 Files.copy(
@@ -70,8 +79,11 @@ final class GrpcUpgradeTest {
                         arguments,
                         StandardCopyOption.REPLACE_EXISTING);
                 for (var node : cluster.plan().nodes()) {
-                    assertThat(cluster.trijet("node", "drain", node.name())).startsWith("0 ");
-                    cluster.kill(node.name());
+                    load.during(() -> {
+                        assertThat(cluster.trijetHere("node", "drain", node.name()))
+                                .startsWith("0 ");
+                        cluster.kill(node.name());
+                    });
                     cluster.bringBack();
                     GrpcClients.awaitFirstSends(node.grpcAddress(), "held");
                     traffic.awaitMore();
@@ -80,7 +92,8 @@ final class GrpcUpgradeTest {
                                 .path("featureLevel")
                                 .asInt())
                         .isEqualTo(level);
-                assertThat(cluster.trijet("upgrade", "--finish")).startsWith("0 ");
+                load.during(() ->
+                        assertThat(cluster.trijetHere("upgrade", "--finish")).startsWith("0 "));
                 traffic.awaitMore();
                 traffic.requireUndisturbed();
             }
@@ -88,6 +101,7 @@ final class GrpcUpgradeTest {
             // A handle that is not valid any more throws.
             consumer.changeInvisibleDuration(held.getFirst(), Duration.ofHours(1));
             consumer.ack(held.getFirst());
+            load.requireSound();
         }
     }
 }

@@ -19,8 +19,12 @@ import tools.jackson.databind.JsonNode;
 
 /// A leader is replaced in a cluster with three copies, and nodes are killed while that goes on.
 @Tag("long")
+@Tag("patient")
 final class InterruptedGrowthTest {
     private static final SendingApplication.Pace PACE =
+            new SendingApplication.Pace(2, Duration.ofMillis(40), OptionalInt.empty());
+    /// Fills the logs, so that the new node is still copying them when it is killed.
+    private static final SendingApplication.Pace FILLING =
             new SendingApplication.Pace(2, Duration.ofMillis(10), 20_000, OptionalInt.empty());
     private static final Duration LEAVES_WITHIN = Duration.ofMinutes(5);
 
@@ -28,15 +32,15 @@ final class InterruptedGrowthTest {
 
     @Test
     void the_change_ends_without_its_command_whoever_dies() throws Exception {
-        try (var cluster = TestCluster.raft().start();
+        try (var cluster = TestCluster.raft().patient().start();
                 var commands = Executors.newVirtualThreadPerTaskExecutor()) {
 
             cluster.createTopic("growing", 4);
-            assertThat(cluster.trijet("node", "copies", "3")).startsWith("0 ");
-            try (var traffic = cluster.send("growing", PACE)) {
+            assertThat(cluster.trijetHere("node", "copies", "3")).startsWith("0 ");
+            try (var traffic = cluster.send("growing", FILLING)) {
                 cluster.add(1);
                 var replace =
-                        commands.submit(() -> cluster.trijet("node", "replace", "n2", "--with", cluster.at("n3")));
+                        commands.submit(() -> cluster.trijetHere("node", "replace", "n2", "--with", cluster.at("n3")));
                 await("the wish", () -> members(cluster).contains("n3"));
                 // The new node does not run yet, and the old one goes on.
                 Sends.awaitMore(traffic, cluster.plan().brokerNames());
@@ -58,13 +62,24 @@ final class InterruptedGrowthTest {
                 kill(cluster, "n0");
                 cluster.launch("n0");
 
-                await("n2 to leave", () -> members(cluster).equals(List.of("n0", "n1", "n3")));
-                kill(cluster, "n2");
-                Sends.awaitMore(traffic);
+                cluster.awaitReady("n0");
                 traffic.stop();
+                awaitRemoval(cluster);
                 cluster.requireSound("growing", traffic.acknowledged(), "n0", "n1", "n3");
-                Sends.requireNoneFailed(traffic, deaths * (PACE.threads() - 1));
+                Sends.requireNoneFailed(traffic, deaths * (FILLING.threads() - 1));
             }
+        }
+    }
+
+    /// The cluster completes the removal only after 150 s, in which a light load is enough.
+    private static void awaitRemoval(TestCluster cluster) throws Exception {
+        try (var traffic = cluster.send("growing", PACE)) {
+            await("n2 to leave", () -> members(cluster).equals(List.of("n0", "n1", "n3")));
+            cluster.kill("n2");
+            Sends.awaitMore(traffic);
+            traffic.stop();
+            cluster.requireSound("growing", traffic.acknowledged(), "n0", "n1", "n3");
+            Sends.requireNoneFailed(traffic, PACE.threads() - 1);
         }
     }
 

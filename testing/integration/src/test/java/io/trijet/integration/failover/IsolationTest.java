@@ -14,6 +14,7 @@ import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.hosts.Host;
 import io.trijet.integration.hosts.Hosts;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A leader that the network cuts off, with clients on both sides: at no time two nodes take messages for one group.
 @Tag("long")
+@Tag("needs:ip")
 final class IsolationTest {
     private static final String SHARD = "broker-a";
     private static final int QUEUES = 4;
@@ -46,24 +49,29 @@ final class IsolationTest {
     void a_leader_that_is_cut_off_acknowledges_nothing_while_the_others_elect_another() throws Exception {
         onHosts(Programs.node(), (hosts, cluster) -> {
             cluster.createTopic(topic, QUEUES);
+            var load = ServerLoad.on(cluster);
             var lonely = cluster.leader(SHARD);
             int number = cluster.plan().nodes().indexOf(lonely.node());
             try (var inside = application(hosts, cluster, List.of(lonely.node()))) {
                 Sends.awaitFromEach(inside.traffic(), cluster.plan().brokerNames());
 
-                hosts.cutOff(number);
-                long cutAt = System.nanoTime();
-                long failedBefore = inside.traffic().failedCount();
+                var cutAt = new AtomicLong();
+                var failedBefore = new AtomicLong();
+                load.during(() -> {
+                    hosts.cutOff(number);
+                    cutAt.set(System.nanoTime());
+                    failedBefore.set(inside.traffic().failedCount());
+                });
                 cluster.awaitLeaderAfter(SHARD, lonely);
                 try (var outside = application(hosts, cluster, cluster.plan().others(lonely.node()))) {
                     Sends.awaitFromEach(outside.traffic(), cluster.plan().brokerNames());
                     TestCluster.await("the old leader to step down")
                             .until(() ->
                                     !cluster.replication(lonely.node().name()).leads());
-                    awaitFailure(inside.traffic(), failedBefore);
+                    awaitFailure(inside.traffic(), failedBefore.get());
 
                     assertThat(inside.traffic().sent())
-                            .noneMatch(sent -> sent.isAcknowledged() && sent.beganNanos() - cutAt > 0);
+                            .noneMatch(sent -> sent.isAcknowledged() && sent.beganNanos() - cutAt.get() > 0);
                     hosts.join(number);
                     inside.stop();
                     outside.stop();
@@ -71,6 +79,7 @@ final class IsolationTest {
                     // The official client reads back, and that finds no address of its own at the desk.
                     hosts.host(number).call(() -> {
                         cluster.requireSound(topic, acknowledged(inside, outside));
+                        load.requireSound();
                         return true;
                     });
                 }
@@ -85,7 +94,8 @@ final class IsolationTest {
     /// Plays it at the desk, with each node on a host of its own.
     private void onHosts(NodeCommand command, Scene scene) throws Exception {
         try (var hosts = hosts()) {
-            var setup = TestCluster.raft().on(hosts.addresses()).startedBy(hosts.entering(command, directory));
+            var setup =
+                    TestCluster.raft().onServers().on(hosts.addresses()).startedBy(hosts.entering(command, directory));
             hosts.desk().call(() -> {
                 try (var cluster = setup.start()) {
                     scene.play(hosts, cluster);

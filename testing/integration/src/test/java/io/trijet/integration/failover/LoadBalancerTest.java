@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The default cluster behind HAProxy, configured as `trijet balancer` prints it, with the PROXY protocol. The clients
 /// never ask for routes a second time.
 @Tag("long")
+@Tag("needs:haproxy")
 final class LoadBalancerTest {
     private static final String HOST = "127.0.0.10";
     private static final int NEVER = 3_600_000;
@@ -59,7 +60,7 @@ final class LoadBalancerTest {
     }
 
     private Haproxy haproxy(TestCluster cluster) throws Exception {
-        var printed = cluster.trijet("balancer", "--bind", HOST, "--source", HOST);
+        var printed = cluster.trijetHere("balancer", "--bind", HOST, "--source", HOST);
         assertThat(printed).startsWith("0 ");
         return Haproxy.start(printed.substring(2), directory, Address.parse(namesrv(cluster)));
     }
@@ -133,7 +134,7 @@ final class LoadBalancerTest {
         try (var cluster = behindIt().patient().growing().start();
                 var _ = haproxy(cluster);
                 var clients = new Clients(namesrv(cluster)).pollingEvery(NEVER)) {
-            assertThat(cluster.trijet("broker", "add", "broker-d")).startsWith("0 ");
+            assertThat(cluster.trijetHere("broker", "add", "broker-d")).startsWith("0 ");
             cluster.createTopic("orders", 1);
             var producer = clients.producer();
             var sent = producer.send(message("orders", "new"), new MessageQueue("orders", "broker-d", 0));
@@ -152,7 +153,7 @@ final class LoadBalancerTest {
                             id, new Message("orders", "", id.toString(), MessageBody.of(id, 200)), 0);
                 });
                 var node = cluster.leader("broker-a").node().name();
-                assertThat(cluster.trijet("node", "drain", node)).startsWith("0 ");
+                assertThat(cluster.trijetHere("node", "drain", node)).startsWith("0 ");
                 cluster.kill(node);
                 assertThat(sending.awaitAcknowledged(sending.acknowledgedCount() + 50, TestCluster.PATIENCE))
                         .isTrue();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.trijet.api.answer.ReplicationReport.ShardReport;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.Programs;
+import io.trijet.integration.cluster.RouteRefresh;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
 import io.trijet.tools.cli.Connections;
@@ -25,9 +26,10 @@ import org.junit.jupiter.api.Test;
 
 /// A running cluster gets broker names, and no node is restarted, as `docs/scaling.md` says.
 @Tag("long")
+@Tag("patient")
 final class MoreBrokerNamesTest {
     private static final SendingApplication.Pace PACE =
-            new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.empty());
+            new SendingApplication.Pace(4, Duration.ofMillis(10), OptionalInt.empty());
     /// Until they come, until producers may know them, and until these ask for routes.
     private static final Duration USED_WITHIN = Duration.ofMinutes(4);
 
@@ -37,14 +39,14 @@ final class MoreBrokerNamesTest {
                 var commands = Executors.newVirtualThreadPerTaskExecutor()) {
             int port = cluster.sparePorts("n1").getFirst();
             var taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-            var adding = commands.submit(() -> cluster.trijet("broker", "add", "broker-d"));
+            var adding = commands.submit(() -> cluster.trijetHere("broker", "add", "broker-d"));
             try (taken) {
                 Awaitility.await("the reason")
                         .atMost(TestCluster.PATIENCE)
                         .untilAsserted(() -> assertThat(
                                         cluster.get("n1", "/health/ready").toString())
                                 .contains("broker-d, which this node cannot open", ":" + port));
-                assertThat(cluster.trijet("status")).contains("broker-d, which this node cannot open");
+                assertThat(cluster.trijetHere("status")).contains("broker-d, which this node cannot open");
                 assertThat(cluster.get("n0", "/v1/broker-names")
                                 .findValues("state")
                                 .getLast()
@@ -64,12 +66,16 @@ final class MoreBrokerNamesTest {
 
     @Test
     void one_command_gives_two_new_nodes_their_share_of_the_room_and_of_the_load() throws Exception {
-        try (var cluster = TestCluster.raft().growing().patient().start()) {
+        try (var cluster = TestCluster.raft()
+                .growing()
+                .patient()
+                .with("add-broker-names-after", RouteRefresh.QUICK.text())
+                .start()) {
             cluster.createTopic("growing", 4);
             try (var traffic = cluster.send("growing", PACE)) {
                 var added = cluster.add(2);
                 for (var name : added) cluster.launch(name);
-                assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
+                assertThat(cluster.trijetHere("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ");
                 Awaitility.await("sends to new broker names")
                         .atMost(USED_WITHIN)

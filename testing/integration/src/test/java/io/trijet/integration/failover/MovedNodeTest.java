@@ -7,6 +7,7 @@ import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -38,12 +39,14 @@ final class MovedNodeTest {
     @CsvSource({"n0 n2 n1, false", "n2 n1 n0, true"})
     void a_node_moves_to_another_address_while_clients_go_on(String order, boolean isDiskNew) throws Exception {
         List<String> names = List.of(order.split(" "));
-        try (TestCluster cluster = TestCluster.raft().start()) {
+        try (TestCluster cluster = TestCluster.raft().onServers().start()) {
             cluster.createTopic("moving", 4);
+            var load = ServerLoad.on(cluster);
             try (SendingApplication traffic = cluster.send("moving", PACE)) {
                 move(cluster, cluster.node(names.get(1)));
                 for (String name : names) {
-                    assertThat(cluster.process(name).stop(TestCluster.PATIENCE)).isTrue();
+                    load.during(() -> assertThat(cluster.process(name).stop(TestCluster.PATIENCE))
+                            .isTrue());
                     if (isDiskNew && name.equals(names.get(1))) cluster.wipe(name);
                     cluster.startAndAwait(name);
                     Sends.awaitMore(traffic);
@@ -54,6 +57,7 @@ final class MovedNodeTest {
                 cluster.startAndAwait(names.getFirst());
                 traffic.stop();
                 cluster.requireSound("moving", traffic.acknowledged());
+                load.requireSound();
             }
         }
     }

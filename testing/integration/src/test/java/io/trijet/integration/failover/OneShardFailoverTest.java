@@ -5,6 +5,7 @@ import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.time.Duration;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
@@ -20,16 +21,20 @@ final class OneShardFailoverTest {
 
     @Test
     void sends_go_on_at_the_next_leader_and_nothing_acknowledged_is_lost() throws Exception {
-        try (var cluster = TestCluster.raft().brokerNames(1).start()) {
+        try (var cluster = TestCluster.raft().brokerNames(1).onServers().start()) {
             var brokerName = cluster.plan().firstBrokerName();
             cluster.createTopic(topic, 4);
+            var load = ServerLoad.on(cluster);
             try (var traffic = cluster.send(topic, PACE)) {
                 Sends.awaitMore(traffic);
-                cluster.killLeader(brokerName);
-                Sends.awaitMore(traffic);
+                load.during(() -> {
+                    cluster.killLeader(brokerName);
+                    Sends.awaitMore(traffic);
+                });
                 traffic.stop();
                 cluster.bringBack();
                 cluster.requireSound(topic, traffic.acknowledged());
+                load.requireSound();
             }
         }
     }

@@ -25,17 +25,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// One node becomes 3, 5 and 7, one dies for good, and 5 and 3 remain, while an official producer and consumer run
-/// with their default settings.
+/// One node becomes 3, 5 and 7, one dies for good, and 5 and 3 remain, while an official producer and consumer run.
 @Tag("long")
 final class OneToSevenTest {
+    /// The messages are large enough to outweigh the metadata in the first broker name's log.
     private static final SendingApplication.Pace PACE =
-            new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.empty());
+            new SendingApplication.Pace(4, Duration.ofMillis(5), 2_000, OptionalInt.empty());
     /// Their copies divide within 10 % among five nodes, and evenly among seven.
     private static final int BROKER_NAMES = 15;
-
-    /// Of sends to each broker name, so that messages outweigh what only the first one's log has.
-    private static final int ROUNDS = 3;
 
     private final List<String> nodes = new ArrayList<>(List.of("n0"));
     private final Set<String> consumed = ConcurrentHashMap.newKeySet();
@@ -82,7 +79,7 @@ final class OneToSevenTest {
     /// Before the first message, so that all logs are equally long.
     private static void addBrokerNames(TestCluster cluster) throws Exception {
         for (var name : names())
-            assertThat(cluster.trijet("broker", "add", name)).startsWith("0 ");
+            assertThat(cluster.trijetHere("broker", "add", name)).startsWith("0 ");
         Awaitility.await("producers may know all")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> !cluster.get("n0", "/v1/broker-names").toString().contains("readable"));
@@ -102,21 +99,21 @@ final class OneToSevenTest {
     private void addTwo(TestCluster cluster) throws Exception {
         var added = cluster.add(2);
         for (var name : added) cluster.launch(name);
-        assertThat(cluster.trijet("node", "add", cluster.at(added.getFirst()), cluster.at(added.getLast())))
+        assertThat(cluster.trijetHere("node", "add", cluster.at(added.getFirst()), cluster.at(added.getLast())))
                 .startsWith("0 ");
         for (var name : added) cluster.awaitReady(name);
         nodes.addAll(added);
     }
 
     private void remove(TestCluster cluster, String one, String other) throws Exception {
-        assertThat(cluster.trijet("node", "remove", one, other)).startsWith("0 ");
+        assertThat(cluster.trijetHere("node", "remove", one, other)).startsWith("0 ");
         for (var name : List.of(one, other)) cluster.kill(name);
         nodes.removeAll(List.of(one, other));
     }
 
     /// Each broker name takes messages, and each node's logs are within 10 % of the average.
     private void requireEven(TestCluster cluster, SendingApplication traffic) {
-        for (int round = 0; round < ROUNDS; round++) Sends.awaitMore(traffic, names());
+        Sends.awaitMore(traffic, names());
         Awaitility.await("even logs on " + nodes).atMost(TestCluster.PATIENCE).untilAsserted(() -> {
             var sizes = new ArrayList<Long>();
             for (var name : nodes)

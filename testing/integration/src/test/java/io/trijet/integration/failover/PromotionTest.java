@@ -10,6 +10,7 @@ import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.ServerLoad;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -25,17 +26,20 @@ final class PromotionTest {
 
     @Test
     void a_living_master_hands_over_and_becomes_a_slave() throws Exception {
-        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
+        try (TestCluster cluster =
+                        TestCluster.of(ClusterMode.SYNC, 3).onServers().start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             for (int i = 0; i < 20; i++) producer.send(message("m" + i));
+            var load = ServerLoad.on(cluster);
             long before = cluster.replication("n0").term();
 
-            assertThat(cluster.promote("n2", false).term()).isGreaterThan(before);
+            load.during(() -> assertThat(cluster.promote("n2", false).term()).isGreaterThan(before));
 
             cluster.awaitConverged("n0", "n1", "n2");
             assertThat(cluster.replication("n2").role()).isEqualTo("leader");
             assertThat(cluster.replication("n0").role()).isEqualTo("follower");
+            load.requireSound();
         }
     }
 
@@ -63,12 +67,14 @@ final class PromotionTest {
 
     @Test
     void a_restarted_master_leads_again_in_a_higher_term_once_its_slaves_agree() throws Exception {
-        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 2).start();
+        try (TestCluster cluster =
+                        TestCluster.of(ClusterMode.SYNC, 2).onServers().start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             producer.send(message("before"));
+            var load = ServerLoad.on(cluster);
             long before = cluster.replication("n0").term();
-            cluster.kill("n0");
+            load.during(() -> cluster.kill("n0"));
             cluster.startAndAwait("n0");
 
             Awaitility.await().atMost(TestCluster.PATIENCE).ignoreExceptions().untilAsserted(() -> {
@@ -79,6 +85,7 @@ final class PromotionTest {
                     .atMost(TestCluster.PATIENCE)
                     .ignoreExceptions()
                     .until(() -> producer.send(message("after")).getSendStatus() == SendStatus.SEND_OK);
+            load.requireSound();
         }
     }
 

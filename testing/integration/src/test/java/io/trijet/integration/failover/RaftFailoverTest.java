@@ -12,8 +12,10 @@ import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
+import io.trijet.integration.cluster.RouteRefresh;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +61,9 @@ final class RaftFailoverTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.raft().start();
+        // Clients must get through a failover with the routes that they have.
+        cluster =
+                TestCluster.raft().onServers().refreshing(RouteRefresh.DEFAULT).start();
     }
 
     @AfterAll
@@ -79,40 +83,50 @@ final class RaftFailoverTest {
 
     @Test
     void a_killed_leader_costs_no_send() throws Exception {
+        var load = ServerLoad.on(cluster);
         try (var traffic = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
-            cluster.killLeader(BROKER_NAME);
-            Sends.awaitMore(traffic);
+            load.during(() -> {
+                cluster.killLeader(BROKER_NAME);
+                Sends.awaitMore(traffic);
+            });
             cluster.bringBack();
             Sends.awaitMore(traffic, BROKER_NAME);
             traffic.stop();
             Sends.requireNoneFailed(traffic, PACE.threads() - 1);
             cluster.bringBack();
             cluster.requireSound(topic, traffic.acknowledged());
+            load.requireSound();
         }
     }
 
     @Test
     void all_nodes_are_restarted_one_by_one_and_sends_go_on() throws Exception {
+        var load = ServerLoad.on(cluster);
         try (var traffic = cluster.send(topic, LOOKING_OFTEN)) {
             Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
-            cluster.restartAll();
+            load.during(cluster::restartAll);
             Sends.awaitMore(traffic);
             traffic.stop();
             Sends.requireNoneFailed(traffic, PACE.threads());
             cluster.bringBack();
             cluster.requireSound(topic, traffic.acknowledged());
+            load.requireSound();
         }
     }
 
     @Test
     void what_was_acknowledged_is_there_after_all_nodes_died_at_once() throws Exception {
+        var load = ServerLoad.on(cluster);
         try (var traffic = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
-            for (var node : cluster.plan().nodes()) cluster.kill(node.name());
+            load.during(() -> {
+                for (var node : cluster.plan().nodes()) cluster.kill(node.name());
+            });
             traffic.stop();
             cluster.bringBack();
             cluster.requireSound(topic, traffic.acknowledged());
+            load.requireSound();
         }
     }
 
@@ -121,11 +135,14 @@ final class RaftFailoverTest {
         var nodes = cluster.plan().nodes();
         var empty = nodes.get(2);
         var other = nodes.get(1);
+        var load = ServerLoad.on(cluster);
         try (var before = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(before, cluster.plan().brokerNames());
             before.stop();
-            cluster.wipe(empty.name());
-            cluster.bringBack();
+            load.during(() -> {
+                cluster.wipe(empty.name());
+                cluster.bringBack();
+            });
             TestCluster.await(empty.name() + " to be admitted")
                     .until(() -> cluster.replications(empty.name()).stream()
                             .allMatch(shard -> shard.leads() || shard.role().equals("follower")));
@@ -141,6 +158,7 @@ final class RaftFailoverTest {
                         topic,
                         Stream.concat(before.acknowledged().stream(), after.acknowledged().stream())
                                 .toList());
+                load.requireSound();
             }
         }
     }
@@ -149,6 +167,7 @@ final class RaftFailoverTest {
     void a_leader_that_slept_through_its_deposition_acknowledges_nothing_of_its_own() throws Exception {
         var queue = new MessageQueue(topic, BROKER_NAME, 0);
         var run = SentMessageId.newRun();
+        var load = ServerLoad.on(cluster);
         try (var clients = new Clients(cluster.namesrv());
                 var threads = Executors.newCachedThreadPool()) {
             var producer = clients.producer();
@@ -156,19 +175,23 @@ final class RaftFailoverTest {
             send(producer, queue, new SentMessageId(run, 0, 0)).ifPresent(acknowledged::add);
             assertThat(acknowledged).hasSize(1);
 
-            var old = cluster.leader(BROKER_NAME);
-            cluster.process(old.node().name()).pause();
-            // They lie in the sleeper's sockets when it wakes up and believes that it leads.
-            List<Future<Optional<Acknowledged>>> waiting = IntStream.rangeClosed(1, 8)
-                    .mapToObj(stream -> threads.submit(() -> send(producer, queue, new SentMessageId(run, stream, 0))))
-                    .toList();
-            cluster.awaitLeaderAfter(BROKER_NAME, old);
-            cluster.process(old.node().name()).resume();
-            for (var send : waiting) send.get().ifPresent(acknowledged::add);
+            load.during(() -> {
+                var old = cluster.leader(BROKER_NAME);
+                cluster.process(old.node().name()).pause();
+                // They lie in the sleeper's sockets when it wakes up and believes that it leads.
+                List<Future<Optional<Acknowledged>>> waiting = IntStream.rangeClosed(1, 8)
+                        .mapToObj(stream ->
+                                threads.submit(() -> send(producer, queue, new SentMessageId(run, stream, 0))))
+                        .toList();
+                cluster.awaitLeaderAfter(BROKER_NAME, old);
+                cluster.process(old.node().name()).resume();
+                for (var send : waiting) send.get().ifPresent(acknowledged::add);
+            });
             cluster.bringBack();
 
             // One that was handed over to the new leader may be acknowledged: then everybody has it.
             cluster.requireSound(topic, acknowledged);
+            load.requireSound();
         }
     }
 
@@ -183,9 +206,12 @@ final class RaftFailoverTest {
             first.await(count);
             clients.endWithoutLag(consumer, topic);
         }
+        var load = ServerLoad.on(cluster);
         var old = cluster.leader(BROKER_NAME);
-        cluster.kill(old.node().name());
-        cluster.awaitLeaderAfter(BROKER_NAME, old);
+        load.during(() -> {
+            cluster.kill(old.node().name());
+            cluster.awaitLeaderAfter(BROKER_NAME, old);
+        });
         try (var clients = new Clients(addresses(cluster.plan().others(old.node())))) {
             sendToAllQueues(clients.producer(), "after", count);
             var second = new Received();
@@ -196,12 +222,15 @@ final class RaftFailoverTest {
                             .mapToObj(i -> "after " + i)
                             .toList());
         }
+        cluster.bringBack();
+        load.requireSound();
     }
 
     /// What the broker stored twice would have two places; what a consumer got twice has one.
     @Test
     void delayed_messages_come_once_while_leaders_die() throws Exception {
         int count = 600;
+        var load = ServerLoad.on(cluster);
         try (var clients = new Clients(cluster.namesrv())) {
             var producer = clients.producer();
             var queues = producer.fetchPublishMessageQueues(topic);
@@ -214,7 +243,7 @@ final class RaftFailoverTest {
             var received = clients.read(topic);
             received.await(1);
             for (var brokerName : cluster.plan().brokerNames()) {
-                cluster.killLeader(brokerName);
+                load.during(() -> cluster.killLeader(brokerName));
                 cluster.bringBack();
             }
             received.await(count);
@@ -224,6 +253,7 @@ final class RaftFailoverTest {
                             .mapToObj(i -> "delayed " + i)
                             .toList());
         }
+        load.requireSound();
     }
 
     private static String addresses(List<NodePlan> nodes) {

@@ -8,6 +8,7 @@ import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.ServerLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,19 +23,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `single`: one node, one disk, and what was acknowledged is on it.
 @Tag("long")
+@Tag("patient")
 final class SingleNodeTest {
     private final String topic = Clients.unique("single");
 
     @Test
     void everything_acknowledged_is_there_after_kill_dash_nine_and_restart() throws Exception {
-        try (TestCluster cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
+        try (TestCluster cluster =
+                TestCluster.of(ClusterMode.SINGLE, 1).onServers().start()) {
             try (Clients clients = new Clients(cluster.namesrv())) {
                 DefaultMQProducer producer = clients.producer();
                 for (int i = 0; i < 500; i++) producer.send(new Message(topic, ("m" + i).getBytes(UTF_8)));
             }
-            cluster.kill("n0");
+            var load = ServerLoad.on(cluster);
+            load.during(() -> cluster.kill("n0"));
             cluster.startAndAwait("n0");
             assertHas(cluster, 500);
+            load.requireSound();
         }
     }
 

@@ -8,6 +8,7 @@ import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.ServerLoad;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -25,7 +26,8 @@ final class SyncFailoverTest {
 
     @Test
     void an_acknowledged_message_survives_the_masters_death_and_a_promotion() throws Exception {
-        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
+        try (TestCluster cluster =
+                        TestCluster.of(ClusterMode.SYNC, 3).onServers().start();
                 Clients clients = new Clients(cluster.namesrv())) {
             List<String> acknowledged = new ArrayList<>();
             DefaultMQProducer producer = clients.producer();
@@ -36,7 +38,8 @@ final class SyncFailoverTest {
             }
             assertThat(acknowledged).hasSize(200);
 
-            cluster.kill("n0");
+            var load = ServerLoad.on(cluster);
+            load.during(() -> cluster.kill("n0"));
             cluster.awaitDown("n1", "n0");
             assertThat(cluster.promote("n1", false).lostBytes()).isZero();
             sendEventually(clients, acknowledged, "after");
@@ -45,6 +48,7 @@ final class SyncFailoverTest {
 
             assertThat(cluster.replication("n0").role()).isEqualTo("follower");
             clients.read(topic).awaitBodies(acknowledged);
+            load.requireSound();
             long end = cluster.replication("n1").safeEnd();
             String checksum = cluster.checksum("n1", 0, end);
             assertThat(checksum).isNotEmpty();
@@ -93,32 +97,40 @@ final class SyncFailoverTest {
 
     @Test
     void a_hung_slave_is_not_waited_for_when_another_is_in_sync() throws Exception {
-        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
+        try (TestCluster cluster =
+                        TestCluster.of(ClusterMode.SYNC, 3).onServers().start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             producer.send(message("first"));
-            cluster.process("n1").pause();
-            for (int i = 0; i < 50; i++) {
-                assertThat(producer.send(message("m" + i)).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
-            }
-            cluster.awaitDown("n0", "n1");
-            cluster.process("n1").resume();
+            var load = ServerLoad.on(cluster);
+            load.during(() -> {
+                cluster.process("n1").pause();
+                for (int i = 0; i < 50; i++) {
+                    assertThat(producer.send(message("m" + i)).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
+                }
+                cluster.awaitDown("n0", "n1");
+                cluster.process("n1").resume();
+            });
             cluster.awaitConverged("n0", "n1", "n2");
+            load.requireSound();
         }
     }
 
     @Test
     void a_slave_that_lost_its_disk_is_filled_again() throws Exception {
-        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 2).start();
+        try (TestCluster cluster =
+                        TestCluster.of(ClusterMode.SYNC, 2).onServers().start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             for (int i = 0; i < 100; i++) producer.send(message("m" + i));
-            cluster.kill("n1");
+            var load = ServerLoad.on(cluster);
+            load.during(() -> cluster.kill("n1"));
             cluster.wipe("n1");
             cluster.startAndAwait("n1");
             cluster.awaitConverged("n0", "n1");
             long end = cluster.replication("n0").safeEnd();
             assertThat(cluster.checksum("n1", 0, end)).isEqualTo(cluster.checksum("n0", 0, end));
+            load.requireSound();
         }
     }
 

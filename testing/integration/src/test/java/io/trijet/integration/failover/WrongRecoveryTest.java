@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two zones on hosts of their own, 10 ms apart. The link between them fails, and an operator recovers the smaller
 /// one although the larger one runs on with its clients.
 @Tag("long")
+@Tag("needs:ip")
 final class WrongRecoveryTest {
     private static final Duration DISTANCE = Duration.ofMillis(10);
     private static final SendingApplication.Pace PACE =

@@ -9,6 +9,7 @@ import io.trijet.integration.cluster.ClusterSetup;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
+import io.trijet.integration.traffic.ServerLoad;
 import io.trijet.integration.tree.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,14 +68,14 @@ final class ZonesPageTest {
             assertThat(cluster.trijet("send", "--topic", "drill"))
                     .startsWith("1 ")
                     .contains("acknowledged 0");
-            assertThat(cluster.trijet("status")).contains("no replica outside zone east is reachable");
+            assertThat(cluster.trijetHere("status")).contains("no replica outside zone east is reachable");
             assertThat(type(cluster, blocks.get(1))).contains("acknowledged 1");
-            assertThat(cluster.trijet("zone", "enforce")).startsWith("75 ");
+            assertThat(cluster.trijetHere("zone", "enforce")).startsWith("75 ");
 
             cluster.launch("n2");
             assertThat(type(cluster, blocks.get(2)))
                     .contains("n0, n1, n2: an acknowledgement needs two zones", "acknowledged 1");
-            assertThat(cluster.trijet("status")).doesNotContain("relaxed");
+            assertThat(cluster.trijetHere("status")).doesNotContain("relaxed");
         }
     }
 
@@ -92,12 +93,12 @@ final class ZonesPageTest {
             for (var node : List.of("n0", "n1")) cluster.kill(node);
             cluster.launch("n2");
             TestCluster.await("a refusal that programs can read")
-                    .untilAsserted(() -> assertThat(cluster.trijet("recover", "-o", "json"))
+                    .untilAsserted(() -> assertThat(cluster.trijetHere("recover", "-o", "json"))
                             .startsWith("77 ")
                             .containsPattern("\"mayLose\" ?: ?true"));
-            assertThat(cluster.trijet("recover", "--keep", "n9")).startsWith("2 ");
+            assertThat(cluster.trijetHere("recover", "--keep", "n9")).startsWith("2 ");
 
-            assertThat(cluster.trijet("recover", "--broker-name", "broker-b", "--accept-data-loss"))
+            assertThat(cluster.trijetHere("recover", "--broker-name", "broker-b", "--accept-data-loss"))
                     .startsWith("0 ");
             TestCluster.await("a warning")
                     .untilAsserted(() -> assertThat(cluster.trijet("consume", "--topic", "drill", "--idle", "1"))
@@ -132,14 +133,17 @@ final class ZonesPageTest {
     @Test
     void the_smaller_zone_goes_on_alone_after_one_command_and_loses_nothing() throws Exception {
         var blocks = blocks();
-        try (var cluster = inTwoZones().start()) {
+        try (var cluster = inTwoZones().onServers().start()) {
             cluster.createTopic("drill", 1);
             cluster.createTopic("orders", 1);
-            assertThat(cluster.trijet("recover")).startsWith("77 ").contains("every broker name has a leader");
+            assertThat(cluster.trijetHere("recover")).startsWith("77 ").contains("every broker name has a leader");
+            var load = ServerLoad.on(cluster);
             try (var traffic = cluster.send(
                     "orders", new SendingApplication.Pace(2, Duration.ofMillis(5), OptionalInt.of(1_000)))) {
                 Sends.awaitFromEach(traffic, cluster.plan().brokerNames());
-                for (var node : List.of("n0", "n1")) cluster.kill(node);
+                load.during(() -> {
+                    for (var node : List.of("n0", "n1")) cluster.kill(node);
+                });
 
                 assertThat(type(cluster, blocks.get(3)))
                         .contains(
@@ -147,16 +151,17 @@ final class ZonesPageTest {
                                 "broker-a was recovered by n2",
                                 "acknowledged 1");
                 Sends.awaitMore(traffic, cluster.plan().brokerNames());
-                assertThat(cluster.trijet("status")).contains("had a forced recovery");
+                assertThat(cluster.trijetHere("status")).contains("had a forced recovery");
 
                 cluster.wipe("n0");
                 for (var node : List.of("n0", "n1")) cluster.launch(node);
                 assertThat(type(cluster, blocks.get(4))).contains("acknowledged 1");
                 traffic.stop();
-                assertThat(cluster.trijet("status"))
+                assertThat(cluster.trijetHere("status"))
                         .contains("zone east must not fail now")
                         .doesNotContain("had a forced recovery", "performed a forced recovery");
                 cluster.requireSound("orders", traffic.acknowledged());
+                load.requireSound();
             }
         }
     }
@@ -164,7 +169,7 @@ final class ZonesPageTest {
     @Test
     void leads_follow_the_settings_and_a_new_node_brings_its_zone_into_the_list() throws Exception {
         try (var cluster = TestCluster.raft().patient().with("zone", "east").start()) {
-            assertThat(cluster.trijet("config", "set", "may-lead=false", "--node", "n1"))
+            assertThat(cluster.trijetHere("config", "set", "may-lead=false", "--node", "n1"))
                     .startsWith("0 ");
             TestCluster.await("n1 to lead nothing")
                     .until(() -> cluster.replications("n1").stream().noneMatch(ShardReport::leads));
@@ -172,14 +177,14 @@ final class ZonesPageTest {
             var file = cluster.node(cluster.add(1).getFirst()).configFile();
             Files.writeString(file, Files.readString(file).replace("zone = east", "zone = west"));
             cluster.launch("n3");
-            assertThat(cluster.trijet("node", "add", cluster.at("n3"))).startsWith("0 ");
+            assertThat(cluster.trijetHere("node", "add", cluster.at("n3"))).startsWith("0 ");
 
             TestCluster.await("its zone in the list")
                     .untilAsserted(() -> assertThat(cluster.get("n0", "/v1/voters")
                                     .path("racks")
                                     .toString())
                             .contains("\"node\":\"n3\",\"rack\":\"west\""));
-            assertThat(cluster.trijet("config", "set", "leader-zones=west")).startsWith("0 ");
+            assertThat(cluster.trijetHere("config", "set", "leader-zones=west")).startsWith("0 ");
             TestCluster.await("n3 to lead all that it keeps")
                     .untilAsserted(() -> assertThat(cluster.replications("n3"))
                             .anyMatch(ShardReport::leads)

@@ -24,6 +24,8 @@ import tools.jackson.databind.JsonNode;
 
 /// The live state and the actions of `/v1`, on a real `raft` cluster of one group that is broken meanwhile.
 @Tag("long")
+@Tag("needs:strace")
+@Tag("needs:mkfs.ext4")
 final class LiveLabTest {
     private static final String SHARD = "broker-a";
 

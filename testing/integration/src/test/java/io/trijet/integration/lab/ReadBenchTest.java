@@ -18,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// `trijet bench consume` on a real cluster.
 @Tag("long")
+@Tag("patient")
 final class ReadBenchTest {
     @TempDir
     private Path directory;

@@ -3,6 +3,7 @@ package io.trijet.integration.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.harness.cluster.ServerProfile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,13 +106,24 @@ final class NodeOptionsTest {
         assertThat(collectors(16, "4g", "-XX:+UseZGC")).containsExactly("-XX:+UseZGC");
     }
 
+    @Test
+    void the_server_profile_of_the_tests_has_the_options_that_the_launcher_chooses() throws Exception {
+        assertThat(arguments(8, "2g", ""))
+                .filteredOn(line -> line.startsWith("-X"))
+                .containsExactlyElementsOf(ServerProfile.JVM_OPTIONS);
+    }
+
     private List<String> collectors(int processors, String heap, String options) throws Exception {
+        return arguments(processors, heap, options).stream()
+                .filter(line -> line.matches("-XX:\\+Use.*GC"))
+                .toList();
+    }
+
+    private List<String> arguments(int processors, String heap, String options) throws Exception {
         var script = checkout.directory().resolve("package/jvm.sh");
         Files.writeString(script, Files.readString(script) + "machine_processors() { echo " + processors + "; }\n");
         var environment = Map.of("TRIJET_NODE_HEAP", heap, "TRIJET_NODE_OPTIONS", options);
-        return checkout.run(environment, "server").lines().stream()
-                .filter(line -> line.matches("-XX:\\+Use.*GC"))
-                .toList();
+        return checkout.run(environment, "server").lines();
     }
 
     @Test

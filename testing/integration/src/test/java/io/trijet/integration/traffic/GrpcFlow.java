@@ -28,7 +28,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /// Messages of one kind in a topic of their own: a producer sends one after the other, and a push or a simple consumer
 /// takes them.
 final class GrpcFlow implements AutoCloseable {
-    private static final long PAUSE_MILLIS = 10;
+    private static final long PAUSE_MILLIS = 40;
     /// The messages behind a failed one wait for it: a message group gets no more than its consumer can take.
     private static final long ORDERED_PAUSE_MILLIS = 60;
 

@@ -7,6 +7,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.tools.cli.Connections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
@@ -15,6 +16,9 @@ import org.assertj.core.api.SoftAssertions;
 /// time-out. It sends messages of every kind, and its
 /// consumers fail at some of them once, and at a few always.
 public final class GrpcTraffic implements AutoCloseable {
+    /// Keys for the nodes, so that a transaction check that is lost with a node is repeated soon.
+    public static final Map<String, String> SETTINGS = Map.of("transaction-check-interval", "5s");
+
     private static final int MORE = 50;
     private static final int QUEUES = 4;
     /// Enough for a message that fails once and loses an attempt with a dying node. Each further retry comes after a
