@@ -7,7 +7,8 @@ import { join } from 'node:path';
 
 const LAUNCHER = join(import.meta.dirname, '..', '..', '..', '..', 'trijet');
 /** The size of a `PortBlock`, as the tools call it: who has one listens on its last port. */
-const PORTS = 40;
+const PORTS = 210;
+const BLOCKS = 60;
 const STARTS_WITHIN_MILLIS = 120_000;
 
 /** A cluster of three real nodes with its lab, on ports and in a directory of its own. */
@@ -65,14 +66,14 @@ export class RealLab {
 
 async function claimPorts(): Promise<{ port: number; claim: Server }> {
   for (let tries = 0; tries < 50; tries++) {
-    const port = 20_000 + PORTS * Math.floor(Math.random() * 300);
+    const port = 20_000 + PORTS * Math.floor(Math.random() * BLOCKS);
     const claim = await listen(port + PORTS - 1);
     if (claim === null) continue;
     const others = await Promise.all(Array.from({ length: PORTS - 1 }, (_, index) => isFree(port + index)));
     if (others.every(Boolean)) return { port, claim };
     claim.close();
   }
-  throw new Error(`no ${PORTS} free ports in a row between 20000 and 32000`);
+  throw new Error(`no ${PORTS} free ports in a row from 20000 upwards`);
 }
 
 async function isFree(port: number): Promise<boolean> {

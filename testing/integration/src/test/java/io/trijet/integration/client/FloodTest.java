@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Flood of connections: those above the limit are refused, which harms neither the others nor the cluster.
 @Tag("long")
+@Tag("patient")
 final class FloodTest {
     private static final int ALLOWED = 60;
     private static final int OPENED = 200;

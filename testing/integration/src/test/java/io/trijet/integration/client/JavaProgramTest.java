@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Java programs that users type, in a process of their own.
 @Tag("long")
+@Tag("patient")
 final class JavaProgramTest {
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();

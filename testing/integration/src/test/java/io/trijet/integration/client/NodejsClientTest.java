@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The official Node.js client, installed from the npm registry: it connects to one node and knows no other.
 @Timeout(300)
+@Tag("needs:npm")
 final class NodejsClientTest {
     private static final List<String> FILES = List.of("package.json", "package-lock.json", "messages.cjs");
     private static final int QUEUES = 2;

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Three nodes with three broker names, each with two messages in each of its two queues, and a consumer that has
 /// read them all.
 @Tag("long")
+@Tag("patient")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class OperatorTest {
     private static final List<String> BROKERS = List.of("broker-a", "broker-b", "broker-c");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// The remoting push consumer, whose mode an operator changes while it runs.
 @Tag("long")
+@Tag("patient")
 final class PopModeTest {
     private final String topic = Clients.unique("modes");
     private final String group = Clients.unique("modes");

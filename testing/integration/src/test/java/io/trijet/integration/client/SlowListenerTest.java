@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /// Official Java push consumers whose listeners work for longer than a message's first invisible time and its first
 /// renewal together. Each client picks its nodes at random, so there are several.
 @Tag("long")
+@Tag("patient")
 final class SlowListenerTest {
     private static final Duration WORK = Duration.ofSeconds(85);
     private static final int CONSUMERS = 4;

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The official client and `mqadmin` with access keys, on a cluster that serves only users.
 @Tag("long")
+@Tag("patient")
 final class UsersTest {
     @TempDir
     static Path directory;
@@ -174,6 +175,7 @@ final class UsersTest {
     void a_cluster_goes_from_open_to_permissive_to_enforcing_without_a_failed_send() throws Exception {
         Path file = directory.resolve("tools.yml");
         try (var open = TestCluster.raft()
+                .patient()
                 .with("authentication", "disabled")
                 .with("first-user-file", file.toString())
                 .start()) {

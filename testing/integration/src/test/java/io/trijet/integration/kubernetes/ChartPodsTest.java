@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Real nodes with the configuration, files, commands and probes that the chart renders.
 @Tag("long")
+@Tag("patient")
 final class ChartPodsTest {
     @TempDir
     Path directory;

@@ -25,6 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// The chart, the Kubernetes file and the commands of docs/deploy.md with the real `helm` and `kubectl`, against a real
 /// control plane. Every test has a namespace of its own that enforces Pod Security `restricted`.
 @Tag("long")
+@Tag("patient")
+@Tag("needs:openssl")
 final class KubernetesTest {
     private static final CondaPrograms PROGRAMS = new CondaPrograms(
             "Kubernetes",

@@ -133,6 +133,10 @@ final class PodProcess {
                 "-i",
                 // On loopback a node would trust every caller; in a pod it trusts none.
                 "TRIJET_HTTP_TRUST_LOCAL=false",
+                // Other tests share the processors.
+                "TRIJET_HEARTBEAT=500ms",
+                "TRIJET_ELECTION_TIMEOUT_MIN=5s",
+                "TRIJET_ELECTION_TIMEOUT_MAX=8s",
                 "PATH=" + directory.resolve("bin") + ":" + System.getenv("PATH"),
                 "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + directory.resolve("hosts"),
                 translated("TRIJET_CONFIG=/etc/trijet/trijet.conf"),

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `package/commands`, by which the launchers dispatch and which they print as their help, says what the commands say.
+@Tag("needs:zsh")
 final class CommandsTest {
     private static final Map<String, String> LISTINGS = new HashMap<>();
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The default of `archive-after`, on a `raft` cluster of one node: each further replica would write another 9 GiB.
 @Tag("long")
+@Tag("patient")
 final class ArchiveThresholdTest {
     private static final int MIB = 1 << 20;
     private static final long THRESHOLD_BYTES = 4L << 30;
@@ -39,6 +40,7 @@ final class ArchiveThresholdTest {
     void the_oldest_messages_move_to_the_archive_above_4_gib_and_stay_readable(@TempDir Path archive) throws Exception {
         var keys = Map.of("archive", archive.toUri().toString(), "segment-size", "64MiB", "retention-size", "64MiB");
         try (var cluster = TestCluster.of(ClusterMode.RAFT, 1)
+                        .patient()
                         .brokerNames(1)
                         .with(keys)
                         .start();

@@ -6,14 +6,17 @@ import static io.trijet.integration.limits.LoadedNode.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import apache.rocketmq.v2.Code;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.ResponseCode;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The default time-outs of both protocols. They run side by side, so the test takes as long as the longest.
+/// The default time-outs of all protocols. They run side by side, so the test takes as long as the longest.
 @Tag("long")
+@Tag("patient")
 final class ConnectionTimeoutsTest {
     @Test
     @Tag("limit:frame-deadline")
@@ -22,9 +25,15 @@ final class ConnectionTimeoutsTest {
     @Tag("limit:grpc-frame-deadline")
     @Tag("limit:grpc-stalled-timeout")
     @Tag("limit:grpc-idle-timeout")
+    @Tag("limit:http-time-to-send-a-response")
+    @Tag("limit:http-idle-time-between-requests")
     void slow_then_stalled_then_idle_connections_are_closed() throws Exception {
-        try (var cluster = DefaultCluster.start();
-                var node = new LoadedNode(cluster)) {
+        try (var cluster = DefaultCluster.start(TestCluster.raft().patient().brokerNames(1));
+                var node = new LoadedNode(cluster);
+                var idleHttp = new RawHttp(node.plan());
+                var stalledHttp = new RawHttp(follower(cluster))) {
+            assertThat(idleHttp.get("/v1/node")).isEqualTo(200);
+            assertThat(stalledHttp.get(largeBodyPath(cluster, node.topic()))).isEqualTo(200);
             var topic = node.fill(node.topic(), 1, MIB);
             var slowCount = node.counter("client_frames_slow");
             var stalledCount = node.counter("client_stalled_closed");
@@ -67,7 +76,31 @@ final class ConnectionTimeoutsTest {
             assertThat(answeringPings.call(node.receive(topic)).get().getCode())
                     .as("the message that the stalled client did not read")
                     .isEqualTo(Code.OK);
+
+            assertThat(idleHttp.readToEnd()).endsWith("}\n");
+            await("the release of the HTTP response")
+                    .until(() -> cluster.usedBytes(follower(cluster), "requests") < MIB);
+            assertThat(stalledHttp.readToEnd().contains("compression"))
+                    .as("the response is complete")
+                    .isFalse();
             node.requireRecovery();
+        }
+    }
+
+    private static NodePlan follower(DefaultCluster cluster) throws InterruptedException {
+        return cluster.nodes().plan().others(cluster.leader()).getFirst();
+    }
+
+    /// Stores a message that exceeds the sockets' buffers, and returns its HTTP path once the follower serves it.
+    private static String largeBodyPath(DefaultCluster cluster, String topic) throws Exception {
+        try (var client = new FillingClient(cluster.leader().broker())) {
+            var path = "/v1/console/body?id=" + client.field(RawClient.send(topic, 0, new byte[4 * MIB]), "msgId");
+            await("the large message").until(() -> {
+                try (var caller = new RawHttp(follower(cluster))) {
+                    return caller.get(path) == 200;
+                }
+            });
+            return path;
         }
     }
 }

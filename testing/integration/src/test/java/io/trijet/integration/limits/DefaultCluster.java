@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 /// `raft` and the default limits. An official producer sends to all broker names from start to end, so that
 /// `requireUnharmed` has acknowledged messages to look for. Several tests can use one cluster in turn.
 final class DefaultCluster implements AutoCloseable {
+    /// Turns on a node's optimizing compiler, which pays off over hundreds of thousands of requests.
+    static final String OPTIMIZING = "-XX:TieredStopAtLevel=4";
+
     private static final String TOPIC = "bystander";
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(1, Duration.ofMillis(50), OptionalInt.empty());

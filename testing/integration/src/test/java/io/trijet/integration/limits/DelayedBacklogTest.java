@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /// The default limits of delayed messages, on a `raft` cluster of one node: each further replica would index
 /// another ten million messages.
 @Tag("long")
+@Tag("patient")
 final class DelayedBacklogTest {
     private static final int MAX_PENDING = 10_000_000;
     private static final Duration MAX_DELAY = Duration.ofDays(3);
@@ -35,8 +36,8 @@ final class DelayedBacklogTest {
     @Tag("limit:max-delay")
     @Tag("limit:max-delayed-messages")
     void ten_million_messages_wait_for_72_hours_while_retries_are_delivered() throws Exception {
-        var optimizing = Programs.node("-XX:TieredStopAtLevel=4");
-        var setup = TestCluster.of(ClusterMode.RAFT, 1).brokerNames(1).startedBy(optimizing);
+        var optimizing = Programs.node(DefaultCluster.OPTIMIZING);
+        var setup = TestCluster.of(ClusterMode.RAFT, 1).patient().brokerNames(1).startedBy(optimizing);
         try (var cluster = DefaultCluster.start(setup);
                 var client = new FillingClient(cluster.leader().broker())) {
             client.requireAccepted(createTopic("T", 1));

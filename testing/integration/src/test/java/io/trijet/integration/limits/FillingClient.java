@@ -104,11 +104,10 @@ final class FillingClient implements AutoCloseable {
                 client.write(Arrays.copyOf(window.array(), more * one.length));
                 inFlight += more;
             }
-            var response = client.read();
+            var error = client.readError();
             // A starved node sheds sends.
-            if (String.valueOf(response.remark()).contains("max-send-wait")) continue;
-            requireSuccess(response);
-            left--;
+            if (error.isPresent()) assertThat(error.get().remark()).contains("max-send-wait");
+            else left--;
         }
     }
 

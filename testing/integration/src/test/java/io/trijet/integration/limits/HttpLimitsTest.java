@@ -21,18 +21,13 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/// The limits of the HTTP port, on a cluster with as many queues as its indexes admit. The deadlines of minutes run on
-/// two nodes of their own while the other tests use the first.
+/// The limits of the HTTP port, on a cluster with as many queues as its indexes admit.
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class HttpLimitsTest {
     private static final int TOPICS = 56;
     private static final int QUEUES = 1024;
@@ -44,8 +39,6 @@ final class HttpLimitsTest {
     private final NodeApiClient http = new NodeApiClient();
     private final List<RawHttp> open = new ArrayList<>();
     private DefaultCluster cluster;
-    private RawHttp idle;
-    private RawHttp stalled;
     private String largeBodyPath;
     private final List<Frame> firstSends = new ArrayList<>();
 
@@ -53,24 +46,20 @@ final class HttpLimitsTest {
         return "t".repeat(100) + number;
     }
 
-    private NodePlan node(int number) {
-        return cluster.nodes().plan().nodes().get(number);
+    private NodePlan node() {
+        return cluster.nodes().plan().nodes().getFirst();
     }
 
     @BeforeAll
     void start() throws Exception {
         cluster = DefaultCluster.start();
-        idle = new RawHttp(node(1));
-        assertThat(idle.get("/v1/node")).isEqualTo(200);
         try (var client = cluster.connect()) {
             requireSuccess(client.pipeline(TOPICS, HttpLimitsTest::createTopic));
             var id = client.call(RawClient.send(topic(0), 0, new byte[4 << 20]))
                     .fields()
                     .get("msgId");
             largeBodyPath = "/v1/console/body?id=" + id;
-            TestCluster.await("the large message").until(() -> status(node(2), largeBodyPath) == 200);
-            stalled = new RawHttp(node(2));
-            assertThat(stalled.get(largeBodyPath)).isEqualTo(200);
+            TestCluster.await("the large message").until(() -> status(node(), largeBodyPath) == 200);
             requireSuccess(client.pipeline(GROUPS, HttpLimitsTest::createGroup));
             for (int number = 0; number < TOPICS; number++) fill(client, topic(number));
         }
@@ -130,7 +119,7 @@ final class HttpLimitsTest {
     }
 
     private RawHttp connect() throws IOException {
-        open.add(new RawHttp(node(0)));
+        open.add(new RawHttp(node()));
         return open.getLast();
     }
 
@@ -145,11 +134,9 @@ final class HttpLimitsTest {
     }
 
     @AfterAll
-    void stop() throws IOException {
+    void stop() {
         cluster.close();
         http.close();
-        idle.close();
-        stalled.close();
     }
 
     @Test
@@ -163,7 +150,7 @@ final class HttpLimitsTest {
         try (var client = cluster.connect()) {
             requireSuccess(client.pipeline(256, queue -> RawClient.send(topic(0), queue, TINY)));
         }
-        assertThat(cluster.usedBytes(node(0), "indexes")).isBetween(14L << 20, 21L << 20);
+        assertThat(cluster.usedBytes(node(), "indexes")).isBetween(14L << 20, 21L << 20);
     }
 
     @Test
@@ -179,9 +166,9 @@ final class HttpLimitsTest {
     @Test
     @Tag("limit:http-connections")
     void further_connections_replace_those_that_have_waited_longest() throws Exception {
-        long before = closedCount(node(0));
+        long before = closedCount(node());
         for (int i = 0; i < 2 * CONNECTIONS; i++) assertThat(connect().get("/")).isEqualTo(200);
-        assertThat(closedCount(node(0)) - before).isBetween((long) CONNECTIONS, CONNECTIONS + 16L);
+        assertThat(closedCount(node()) - before).isBetween((long) CONNECTIONS, CONNECTIONS + 16L);
         assertThat(open.getFirst().readToEnd()).contains("links");
     }
 
@@ -216,14 +203,14 @@ final class HttpLimitsTest {
             for (var status : callers.invokeAll(further))
                 assertThat(status.get()).isEqualTo(429);
         }
-        assertThat(status(node(0), "/health/ready")).isEqualTo(200);
+        assertThat(status(node(), "/health/ready")).isEqualTo(200);
         disconnect();
-        assertThat(http.get(node(0), "/v1/queues", LONG).get("queues").size()).isGreaterThan(50_000);
-        assertThat(status(node(0), "/v1/topics?format=table")).isEqualTo(200);
-        assertThat(cluster.metric(node(0), "rocketmq_consumer_lag_messages", topic(9)))
+        assertThat(http.get(node(), "/v1/queues", LONG).get("queues").size()).isGreaterThan(50_000);
+        assertThat(status(node(), "/v1/topics?format=table")).isEqualTo(200);
+        assertThat(cluster.metric(node(), "rocketmq_consumer_lag_messages", topic(9)))
                 .isEqualTo(GROUPS);
-        assertThat(cluster.metric(node(0), "rocketmq_consumer_lag_latency")).isPositive();
-        assertThat(Files.readString(node(0).logFile()))
+        assertThat(cluster.metric(node(), "rocketmq_consumer_lag_latency")).isPositive();
+        assertThat(Files.readString(node().logFile()))
                 .as("callers that leave are no fault")
                 .doesNotContain("\tat ");
     }
@@ -235,24 +222,5 @@ final class HttpLimitsTest {
             requests.add(() -> caller.get(path));
         }
         return requests;
-    }
-
-    @Test
-    @Order(Order.DEFAULT + 1)
-    @Tag("limit:http-idle-time-between-requests")
-    void an_idle_connection_is_closed() throws Exception {
-        assertThat(idle.readToEnd()).endsWith("}\n");
-    }
-
-    @Test
-    @Order(Order.DEFAULT + 2)
-    @Tag("limit:http-time-to-send-a-response")
-    void a_caller_that_does_not_read_is_closed_and_its_memory_released() throws Exception {
-        TestCluster.await("the release of the response")
-                .atMost(LONG)
-                .until(() -> cluster.usedBytes(node(2), "requests") < 1 << 20);
-        assertThat(stalled.readToEnd().contains("compression"))
-                .as("the response is complete")
-                .isFalse();
     }
 }

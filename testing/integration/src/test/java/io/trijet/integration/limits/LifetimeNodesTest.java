@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /// A cluster that has had as many nodes as it can. Most of them were listed and removed without ever running.
 @Tag("long")
+@Tag("patient")
 final class LifetimeNodesTest {
     @Test
     @Tag("limit:nodes")
     void the_128th_node_can_lead_and_no_further_one_is_added() throws Exception {
-        try (var cluster =
-                        DefaultCluster.start(TestCluster.raft().brokerNames(1).with("add-broker-names-after", "0s"));
+        try (var cluster = DefaultCluster.start(
+                        TestCluster.raft().patient().brokerNames(1).with("add-broker-names-after", "0s"));
                 var http = new NodeApiClient();
                 var nobody = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var nodes = cluster.nodes();

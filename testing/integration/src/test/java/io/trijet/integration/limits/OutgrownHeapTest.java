@@ -18,10 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A node under a watchdog whose log holds more state than the heap that its launcher chose.
 @Tag("long")
+@Tag("patient")
 final class OutgrownHeapTest {
     @Test
     void the_watchdog_starts_the_node_again_with_the_heap_that_it_needs(@TempDir Path directory) throws Exception {
         try (var nodes = TestCluster.of(ClusterMode.SINGLE, 1)
+                        .patient()
                         .startedBy(Programs.node("-Xmx512m"))
                         .start();
                 var http = new NodeApiClient()) {

@@ -9,6 +9,7 @@ import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.name.Language;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -24,6 +25,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
@@ -129,15 +131,31 @@ final class RawClient implements AutoCloseable {
     /// Returns the next response, and skips the node's own requests. Throws if the node has closed the connection.
     Frame read() throws IOException {
         while (true) {
-            int length = in.readInt();
-            var bytes = ByteBuffer.allocate(4 + length).putInt(length).array();
-            in.readFully(bytes, 4, length);
-            try {
-                var frame = FrameCodec.decode(MemorySegment.ofArray(bytes), RESPONSES);
-                if (frame.isResponse()) return frame;
-            } catch (MalformedFrameException e) {
-                throw new AssertionError("the node sent a malformed frame", e);
-            }
+            var frame = decode(readFrame());
+            if (frame.isResponse()) return frame;
+        }
+    }
+
+    /// Reads a response with a binary header, and returns it unless it reports success. Decoding millions of
+    /// successful responses would take minutes.
+    Optional<Frame> readError() throws IOException {
+        var bytes = readFrame();
+        int code = ByteBuffer.wrap(bytes).getShort(FrameCodec.PREFIX_BYTES);
+        return code == ResponseCode.SUCCESS ? Optional.empty() : Optional.of(decode(bytes));
+    }
+
+    private byte[] readFrame() throws IOException {
+        int length = in.readInt();
+        var bytes = ByteBuffer.allocate(4 + length).putInt(length).array();
+        in.readFully(bytes, 4, length);
+        return bytes;
+    }
+
+    private static Frame decode(byte[] bytes) {
+        try {
+            return FrameCodec.decode(MemorySegment.ofArray(bytes), RESPONSES);
+        } catch (MalformedFrameException e) {
+            throw new AssertionError("the node sent a malformed frame", e);
         }
     }
 

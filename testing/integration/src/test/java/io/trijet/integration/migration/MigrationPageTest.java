@@ -24,20 +24,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Types the commands of `docs/migrate.md` from top to bottom, while clients use the old cluster. They ask for
-/// routes each second, and the commands that wait for that are told so.
+/// Types the commands of `docs/migrate.md` from top to bottom, while clients use the old cluster.
 @Tag("long")
+@Tag("patient")
 final class MigrationPageTest {
-    private static final List<String> WAITING_FOR_CLIENTS = List.of("copy", "move", "back", "watch");
     private static final String PROMPT = "trijet takeover ";
     private static final String OLD_NAME_SERVERS = "10.0.0.8:9876;10.0.0.9:9876";
 
-    /// Clients ask for routes each second, and later where other tests take the processor.
-    private static final String PATIENT = "6";
-
-    /// `watch` waits for two registrations.
-    private static final Map<String, String> OLD_SETTINGS =
-            Map.of("registerNameServerPeriod", "10000", "autoCreateTopicEnable", "false");
+    private static final Map<String, String> OLD_SETTINGS = Map.of("autoCreateTopicEnable", "false");
 
     private static final Duration BETWEEN_CHANGES = Duration.ofMillis(100);
 
@@ -89,7 +83,6 @@ final class MigrationPageTest {
                     .replace(OLD_NAME_SERVERS, old.nameServer())
                     .replace("broker-old", OldCluster.BROKER)
                     .replace("trijet-a", cluster.plan().firstBrokerName()));
-        if (WAITING_FOR_CLIENTS.contains(words.getFirst())) words.addAll(List.of("--route-poll", PATIENT));
         new TakeoverTools(old.nameServer(), cluster.namesrv()).type(said, words.toArray(String[]::new));
     }
 
@@ -100,12 +93,11 @@ final class MigrationPageTest {
             old.admin().createTopic("greetings", 4, Permission.READ_WRITE);
             old.admin().createTopic("orders", 4, Permission.READ_WRITE);
             old.admin().createTopic(UnusualConsumers.POISON, 1, Permission.READ_WRITE);
-            try (var application = Application.start(
-                            new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.PLAIN, "greetings"));
-                    var ordered = Application.start(
-                            new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.ORDERED, "orders"));
+            try (var application = Application.start(new Clients(old.nameServer()), Map.of(Kind.PLAIN, "greetings"));
+                    var ordered = Application.start(new Clients(old.nameServer()), Map.of(Kind.ORDERED, "orders"));
                     var slow = new Clients(old.nameServer()).pollingEvery(5_000);
                     var cluster = TestCluster.raft()
+                            .patient()
                             .with(Map.of("register-with", old.nameServer()))
                             .start()) {
                 old.awaitBrokers(cluster.plan().brokerNames());
@@ -126,7 +118,7 @@ final class MigrationPageTest {
                                 "autoCreateTopicEnable",
                                 "false there, true here",
                                 "2 are only on " + OldCluster.BROKER);
-                assertThat(cluster.trijet("config", "show", "auto-create-topics"))
+                assertThat(cluster.trijetHere("config", "show", "auto-create-topics"))
                         .startsWith("0 ")
                         .contains("false");
 

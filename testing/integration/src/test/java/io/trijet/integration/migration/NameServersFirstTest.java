@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// Three nodes in mode `raft` with which a broker of RocketMQ is registered.
 @Tag("long")
+@Tag("patient")
 final class NameServersFirstTest {
     /// The command of `docs/migrate.md` that has the old broker register here, too.
     private static String command(OldCluster old, String nameServers) throws IOException {
@@ -39,8 +40,10 @@ final class NameServersFirstTest {
     @Test
     void clients_that_know_only_our_name_servers_leave_the_old_broker() throws Exception {
         var options = new OldCluster.Options(OldVersion.V5, 1, Map.of("updateNameServerAddrPeriod", "5000"));
-        try (var cluster =
-                TestCluster.raft().with(Map.of("foreign-brokers", "true")).start()) {
+        try (var cluster = TestCluster.raft()
+                .patient()
+                .with(Map.of("foreign-brokers", "true"))
+                .start()) {
             var nameServers = cluster.namesrv();
             var takeover = new TakeoverTools(nameServers, nameServers);
             try (var old = OldCluster.start(options)) {
@@ -50,13 +53,11 @@ final class NameServersFirstTest {
                 var topic = Clients.unique("shared");
                 var inOrder = Clients.unique("ordered");
                 for (var name : List.of(topic, inOrder)) old.createTopic(name, 4);
-                try (var application = Application.start(
-                                new Clients(nameServers).pollingEvery(1_000), Map.of(Kind.PLAIN, topic));
-                        var ordered = Application.start(
-                                new Clients(nameServers).pollingEvery(1_000), Map.of(Kind.ORDERED, inOrder))) {
+                try (var application = Application.start(new Clients(nameServers), Map.of(Kind.PLAIN, topic));
+                        var ordered = Application.start(new Clients(nameServers), Map.of(Kind.ORDERED, inOrder))) {
                     application.awaitMore(20, List.of(OldCluster.BROKER));
                     takeover.type("copy");
-                    takeover.type("move", inOrder, "--route-poll", "6");
+                    takeover.type("move", inOrder);
                     application.awaitMore(20, cluster.plan().brokerNames());
                     cluster.kill(cluster.leader(cluster.plan().brokerNames().getFirst())
                             .node()

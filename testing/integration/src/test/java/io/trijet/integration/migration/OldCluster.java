@@ -7,7 +7,6 @@ import io.trijet.environment.Address;
 import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.PortBlock;
 import io.trijet.harness.peer.PeerProcess;
-import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Permission;
@@ -42,13 +41,18 @@ final class OldCluster implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final int BROKER_PORT = 20;
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
+    private static final Duration STARTS_WITHIN = Duration.ofMinutes(3);
 
-    /// Version 4 was written for earlier versions of Java.
+    /// These programs are short-lived, and version 4 was written for earlier versions of Java.
     private static final List<String> OPTIONS = List.of(
             "-Xms256m",
             "-Xmx256m",
             "-XX:MaxDirectMemorySize=512m",
             "-XX:TieredStopAtLevel=1",
+            "-XX:-UseG1GC",
+            "-XX:+UseSerialGC",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
             "--add-opens=java.base/java.nio=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
@@ -127,6 +131,11 @@ final class OldCluster implements AutoCloseable {
         settings.put("storePathRootDir", store.toString());
         settings.put("storePathCommitLog", store.resolve("commitlog").toString());
         settings.put("mappedFileSizeCommitLog", Integer.toString(64 << 20));
+        // This is the shortest period that a broker accepts. `takeover watch` waits for two of them.
+        settings.put("registerNameServerPeriod", "10000");
+        // With its defaults, the broker rejects sends as soon as other tests delay it.
+        settings.put("waitTimeMillsInSendQueue", "5000");
+        settings.put("osPageCacheBusyTimeOutMills", "5000");
         settings.putAll(wanted.broker());
         launch("broker", "org.apache.rocketmq.broker.BrokerStartup", settings);
     }
@@ -141,11 +150,13 @@ final class OldCluster implements AutoCloseable {
         var conf = Files.createDirectories(home.resolve("conf"));
         // Version 4 does not start without its logging configuration.
         for (var logging : List.of("logback_namesrv.xml", "logback_broker.xml"))
-            Files.writeString(conf.resolve(logging), "<configuration/>");
+            Files.writeString(conf.resolve(logging), "<configuration><root level=\"OFF\"/></configuration>");
         for (var other : wanted.files().entrySet()) Files.writeString(conf.resolve(other.getKey()), other.getValue());
         var options = new ArrayList<>(OPTIONS);
         options.addAll(wanted.options());
         options.add("-Drocketmq.home.dir=" + home);
+        // Version 5 would set up dozens of log files, which are deleted unread.
+        options.add("-Drmq.logback.configurationFile=" + conf.resolve("logback_broker.xml"));
         var start = new PeerProcess.Program(jars, options, program, List.of("-c", file.toString()));
         processes.put(name, PeerProcess.start("the old " + name, start, home, directory.resolve(name + ".log")));
     }
@@ -218,7 +229,8 @@ final class OldCluster implements AutoCloseable {
     static void awaitBrokers(String nameServers, CallerIdentity caller, List<String> names) {
         for (var nameServer : nameServers.split(";", -1))
             Awaitility.await(nameServer + " to know " + names)
-                    .atMost(TestCluster.PATIENCE)
+                    .atMost(STARTS_WITHIN)
+                    .pollInterval(Duration.ofMillis(500))
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> leaders(Address.parse(nameServer), caller), leaders -> leaders.containsAll(names));
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// Three nodes in mode `raft` that register with a name server of RocketMQ.
 @Tag("long")
+@Tag("patient")
 final class RegisteredClusterTest {
     private static final int QUEUES = 4;
 
@@ -22,6 +23,7 @@ final class RegisteredClusterTest {
     void clients_that_know_only_rocketmqs_name_server_use_both_clusters_while_a_leader_dies() throws Exception {
         try (var old = OldCluster.start();
                 var cluster = TestCluster.raft()
+                        .patient()
                         .with(Map.of("register-with", old.nameServer()))
                         .start()) {
             var ours = cluster.plan().brokerNames();
@@ -30,8 +32,7 @@ final class RegisteredClusterTest {
             old.awaitBrokers(all);
             var topic = Clients.unique("shared");
             old.admin().createTopic(topic, QUEUES, Permission.READ_WRITE);
-            try (var application =
-                    Application.start(new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.PLAIN, topic))) {
+            try (var application = Application.start(new Clients(old.nameServer()), Map.of(Kind.PLAIN, topic))) {
                 application.awaitMore(20, all);
                 var leader = cluster.leader(ours.getFirst());
                 cluster.kill(leader.node().name());

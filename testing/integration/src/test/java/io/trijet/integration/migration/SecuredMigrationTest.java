@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// A cluster of RocketMQ and one of Trijet that speak TLS only and serve only users.
 @Tag("long")
+@Tag("patient")
 final class SecuredMigrationTest {
     private static final String ADMIN = "admin-of-old";
     /// Version 4 wants more than 6 characters.
@@ -122,7 +123,7 @@ final class SecuredMigrationTest {
                 admin.createAcl(broker, "User:" + TEAM, resources, List.of("Pub", "Sub"), List.of(), "Allow");
             }
             settings.put("register-with", old.nameServer());
-            try (var cluster = TestCluster.raft().with(settings).start()) {
+            try (var cluster = TestCluster.raft().patient().with(settings).start()) {
                 old.awaitBrokers(cluster.plan().brokerNames());
                 copy(old, cluster, trust);
                 // It knows only the old name server.

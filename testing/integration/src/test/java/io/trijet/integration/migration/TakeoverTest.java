@@ -28,13 +28,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// All steps of `docs/migrate.md`, and the way back from each that has one, while clients of versions 4 and 5
-/// with their default settings send and consume messages of every kind. Takes ten minutes for each
-/// version of the old cluster, most of it until clients ask for routes.
+/// send and consume messages of every kind.
 @Tag("long")
+@Tag("patient")
 final class TakeoverTest {
     private static final String ORDERED = "ordered";
     private static final String BY_TURNS = "ordered-by-turns";
-    private static final Duration CLOSED_AGAIN_AFTER = Duration.ofSeconds(5);
+    private static final Duration CLOSED_AGAIN_AFTER = Duration.ofSeconds(2);
     /// A topic that nobody uses.
     private static final String UNUSED = "unused";
 
@@ -48,8 +48,7 @@ final class TakeoverTest {
     @ParameterizedTest
     @EnumSource
     void no_client_notices_that_its_cluster_is_replaced(OldVersion version) throws Exception {
-        // A machine that runs everything at once makes the old broker refuse more than it would elsewhere.
-        var settings = Map.of("transactionCheckInterval", "10000", "waitTimeMillsInSendQueue", "3000");
+        var settings = Map.of("transactionCheckInterval", "5000");
         try (var old = OldCluster.start(new OldCluster.Options(version, 2, settings))) {
             for (var topic : Application.MIXED.values()) old.createTopic(topic, 4);
             for (var topic : List.of(ORDERED, BY_TURNS, UNUSED, UnusualConsumers.POISON)) old.createTopic(topic, 4);
@@ -58,11 +57,12 @@ final class TakeoverTest {
                     var ordered = Application.start(new Clients(old.nameServer()), Map.of(Kind.ORDERED, ORDERED));
                     var unusualClients = new Clients(old.nameServer());
                     var cluster = TestCluster.raft()
+                            .patient()
                             .with(Map.of("register-with", old.nameServer()))
                             .start();
                     // Its producers ask for routes at different times.
                     var byTurns = Application.startByTurns(
-                            new Clients(old.nameServer()), unusualClients.pollingEvery(23_000), BY_TURNS)) {
+                            new Clients(old.nameServer()), unusualClients.pollingEvery(4_700), BY_TURNS)) {
                 var unusual =
                         new UnusualConsumers(unusualClients, Objects.requireNonNull(Application.MIXED.get(Kind.PLAIN)));
                 var names = cluster.plan().brokerNames();
@@ -73,7 +73,8 @@ final class TakeoverTest {
                 shareTopics(takeover, traffic, names);
                 long killedAt = loseLeader(cluster, traffic, others);
                 long pausedAt = System.nanoTime();
-                var pausing = CompletableFuture.supplyAsync(() -> takeover.type("move", BY_TURNS, "--pause"));
+                var pausing = CompletableFuture.supplyAsync(
+                        () -> takeover.type("move", BY_TURNS, "--pause", "--route-poll", "5s"));
                 takeover.type("move", ORDERED);
                 assertThat(pausing.get()).contains("sends to " + BY_TURNS + " will fail");
                 long movedAt = System.nanoTime();
@@ -169,7 +170,7 @@ final class TakeoverTest {
         var address = old.nameServer(number);
         var left = number == 0 ? old.nameServer(1) : "";
         old.stop("namesrv" + number);
-        assertThat(cluster.trijet("node", "drain", node.name())).startsWith("0 ");
+        assertThat(cluster.trijetHere("node", "drain", node.name())).startsWith("0 ");
         cluster.process(node.name()).stop(Duration.ofSeconds(30));
         var lines = Files.readAllLines(node.configFile()).stream()
                 .map(line -> line.startsWith("register-with") ? "register-with = " + left : line)

@@ -3,6 +3,7 @@ package io.trijet.integration.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.integration.cluster.RouteRefresh;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.cli.TakeoverCommand;
 import io.trijet.tools.exit.ExitCode;
@@ -14,6 +15,8 @@ import java.util.List;
 /// The commands `trijet takeover ...` in this process. `from` are the name servers of the old cluster's clients,
 /// `own` those of this one.
 record TakeoverTools(String from, String own) {
+    private static final List<String> WAITING_FOR_CLIENTS = List.of("copy", "move", "back", "watch");
+
     /// What a command says; it must end well.
     String type(String... words) {
         var said = new StringWriter();
@@ -25,6 +28,8 @@ record TakeoverTools(String from, String own) {
     void type(StringWriter said, String... words) {
         var line = new ArrayList<>(List.of(words));
         if (!line.contains("--from")) line.addAll(List.of("--from", from));
+        if (WAITING_FOR_CLIENTS.contains(words[0]) && !line.contains("--route-poll"))
+            line.addAll(List.of("--route-poll", RouteRefresh.QUICK.text()));
         line.addAll(List.of("--namesrv", own));
         int code = CommandLineProgram.parserOf(new TakeoverCommand())
                 .setOut(new PrintWriter(said, true))

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The alerts of the package, for series as nodes write them: `package/monitoring/alerts-test.yml`.
+@Tag("needs:promtool")
 final class AlertRulesTest {
     private static final Path SERIES = SourceTree.root().resolve(Path.of("package", "monitoring", "alerts-test.yml"));
     private static final Pattern FIRES = Pattern.compile("alertname: (\\w+)\\s+exp_alerts:\\s+- exp_labels:");

@@ -15,7 +15,6 @@ import io.trijet.harness.machine.FsyncTracer;
 import io.trijet.harness.machine.Prerequisite;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.Programs;
-import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.tools.cli.Connections;
 import java.io.IOException;
@@ -45,6 +44,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The alerts of the package, in a Prometheus that watches real nodes.
 @Tag("long")
+@Tag("patient")
+@Tag("needs:promtool")
+@Tag("needs:strace")
+@Tag("needs:faketime")
+@Tag("needs:mkfs.ext4")
 final class AlertsTest {
     private static final String DISK = "3G";
     private static final int SLOW_MILLIS = 300;
@@ -78,6 +82,7 @@ final class AlertsTest {
 
     private void breakCluster(Path volume) throws Exception {
         try (var cluster = TestCluster.raft()
+                        .patient()
                         .in(volume.resolve("cluster"))
                         .with("max-delayed-messages", "1")
                         .with("max-unacknowledged-count", "2")
@@ -89,7 +94,7 @@ final class AlertsTest {
             Files.writeString(other, Files.readString(other).replace("zone = east", "zone = west"));
             cluster.bringBack();
             awaitQuiet(prometheus);
-            assertThat(cluster.trijet("zone", "relax")).startsWith("0 ");
+            assertThat(cluster.trijetHere("zone", "relax")).startsWith("0 ");
             awaitFiring(prometheus, "TrijetZonesRelaxed");
             var producer = clients.producer();
             failToConsume(clients, producer, prometheus);
@@ -239,6 +244,7 @@ final class AlertsTest {
         var certificates = directory.resolve("certificates");
         issue(certificates);
         try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1)
+                        .patient()
                         .startedBy(ClockJump.command(Programs.node(), directory))
                         .with("archive", directory.resolve("absent").toUri().toString())
                         .with(Map.of("segment-size", "1MiB", "retention-size", "1MiB", "archive-after", "1KiB"))
@@ -264,8 +270,11 @@ final class AlertsTest {
         var file = directory.resolve("mirror.prom");
         var exporter = serving(file);
         try (var source = TestCluster.of(ClusterMode.SINGLE, 1)
+                        .patient()
                         .with(Map.of("segment-size", "1MiB", "retention-size", "1MiB"))
                         .start();
+                var destination =
+                        TestCluster.of(ClusterMode.SINGLE, 1).patient().start();
                 var prometheus = Prometheus.start(
                         source.plan(),
                         directory.resolve("of-mirror"),
@@ -280,7 +289,7 @@ final class AlertsTest {
                             "--from",
                             source.namesrv(),
                             "--to",
-                            SharedCluster.namesrv(),
+                            destination.namesrv(),
                             "--topics",
                             topic,
                             "--interval",

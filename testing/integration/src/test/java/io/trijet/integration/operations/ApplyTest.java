@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet apply` and `trijet export` with a running node.
 @Tag("long")
+@Tag("patient")
 final class ApplyTest {
     @TempDir
     private Path directory;
@@ -47,7 +48,7 @@ final class ApplyTest {
 
     @Test
     void a_cluster_becomes_what_a_file_says_and_reports_it_again() throws Exception {
-        try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
+        try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1).patient().start()) {
             namesrv = cluster.namesrv();
             assertThat(apply(description(), "--dry-run"))
                     .startsWith(ExitCode.NO + "\n")

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A topic for audits that is kept for a month: the nodes have little of it, and an S3 server the rest.
 @Tag("long")
+@Tag("patient")
 final class ArchiveTest {
     private static final int PAYLOAD_BYTES = 10_000;
 
@@ -43,6 +44,7 @@ final class ArchiveTest {
     void consumers_read_on_from_the_archive_while_a_leader_dies_and_the_archive_fails() throws Exception {
         try (S3Server archive = new S3Server();
                 TestCluster cluster = TestCluster.raft()
+                        .patient()
                         .brokerNames(1)
                         .with(settings(archive))
                         .start()) {

@@ -39,10 +39,13 @@ public final class BackupCommands {
 
     /// All nodes lose their disks, get the backup, and are ready again.
     public static void startAnew(TestCluster cluster, Path backup) throws Exception {
-        for (var node : cluster.plan().nodes()) {
-            cluster.kill(node.name());
-            ClusterDirectory.deleteTree(node.data());
-        }
+        for (var node : cluster.plan().nodes()) cluster.kill(node.name());
+        startFrom(cluster, backup);
+    }
+
+    /// Replaces the data of nodes that do not run with the backup, and waits until they are ready.
+    static void startFrom(TestCluster cluster, Path backup) throws Exception {
+        for (var node : cluster.plan().nodes()) ClusterDirectory.deleteTree(node.data());
         restore(cluster.plan(), backup);
         cluster.bringBack();
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `trijet backup` of a cluster under way, and `trijet restore` once all of its nodes are lost. The topic is kept
 /// longer than the log, which no longer has its first messages.
 @Tag("long")
+@Tag("patient")
 final class BackupTest {
     private static final int COUNT = 60;
 
@@ -44,6 +45,7 @@ final class BackupTest {
     @Test
     void a_cluster_that_lost_all_nodes_comes_back_with_messages_topics_groups_and_offsets() throws Exception {
         try (TestCluster cluster = TestCluster.raft()
+                .patient()
                 .with("segment-size", "1MiB")
                 .with("retention-size", "1MiB")
                 .start()) {
@@ -97,13 +99,15 @@ final class BackupTest {
     private void keepForAMonth(Clients clients) throws Exception {
         TopicConfig config = new TopicConfig(topic);
         config.setAttributes(Map.of("+reserve.time", "720"));
+        var admin = clients.admin();
         for (BrokerData broker :
-                clients.admin().examineBrokerClusterInfo().getBrokerAddrTable().values())
-            clients.admin().createAndUpdateTopicConfig(broker.selectBrokerAddr(), config);
+                admin.examineBrokerClusterInfo().getBrokerAddrTable().values())
+            admin.createAndUpdateTopicConfig(broker.selectBrokerAddr(), config);
     }
 
     /// Sends other messages until the logs begin after all that were sent before.
-    private static void moveLogsOn(Clients clients, DefaultMQProducer producer) {
+    private static void moveLogsOn(Clients clients, DefaultMQProducer producer) throws Exception {
+        var admin = clients.admin();
         String others = Clients.unique("others");
         // Clients compress what they send.
         byte[] body = new byte[100_000];
@@ -114,7 +118,7 @@ final class BackupTest {
                 .ignoreExceptions()
                 .until(() -> {
                     for (int i = 0; i < 20; i++) producer.send(new Message(others, body));
-                    return clients.admin().examineTopicStats(others).getOffsetTable().values().stream()
+                    return admin.examineTopicStats(others).getOffsetTable().values().stream()
                             .allMatch(queue -> queue.getMinOffset() > 0);
                 });
     }
@@ -157,11 +161,11 @@ final class BackupTest {
 
     /// Waits until the cluster says that the group has not read so many messages of the topic. A broker name that
     /// has no leader at the moment is missing in what the client adds up.
-    private void awaitLag(Clients clients, long messages) {
+    private void awaitLag(Clients clients, long messages) throws Exception {
+        var admin = clients.admin();
         TestCluster.await("the lag of the group")
-                .untilAsserted(() -> assertThat(clients.admin()
-                                .examineConsumeStats(brokerName, topic)
-                                .computeTotalDiff())
+                .untilAsserted(() -> assertThat(
+                                admin.examineConsumeStats(brokerName, topic).computeTotalDiff())
                         .isEqualTo(messages));
     }
 

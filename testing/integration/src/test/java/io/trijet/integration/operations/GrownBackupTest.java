@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A backup that was begun with three nodes goes on after the cluster has grown, when no node has all broker names.
 @Tag("long")
+@Tag("patient")
 final class GrownBackupTest {
     private static final String TOPIC = "growing";
     private static final List<String> NAMES =
@@ -32,8 +33,8 @@ final class GrownBackupTest {
         var traffic = growAndBackUp();
 
         try (var restored =
-                TestCluster.raft().brokerNames(NAMES.size()).growing().patient().start()) {
-            BackupCommands.startAnew(restored, backup);
+                TestCluster.raft().brokerNames(NAMES.size()).growing().patient().format()) {
+            BackupCommands.startFrom(restored, backup);
 
             restored.requireSound(TOPIC, traffic.acknowledged(), "n0", "n1", "n2");
             try (var again = send(restored)) {
@@ -43,13 +44,17 @@ final class GrownBackupTest {
     }
 
     private SendingApplication growAndBackUp() throws Exception {
-        try (var cluster = TestCluster.raft().growing().start()) {
+        try (var cluster = TestCluster.raft()
+                .patient()
+                .growing()
+                .with("add-broker-names-after", "2s")
+                .start()) {
 
             cluster.createTopic(TOPIC, 4);
             try (var traffic = send(cluster)) {
                 assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is complete");
                 for (var name : cluster.add(2)) cluster.launch(name);
-                assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
+                assertThat(cluster.trijetHere("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ");
                 awaitSendsToAll(traffic);
                 traffic.stop();

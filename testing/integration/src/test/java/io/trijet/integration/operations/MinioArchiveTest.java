@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node with its archive in a real S3 server. It reaches nothing else: it knows no other host names, has none of this
 /// process's environment, and its lookup of instance metadata is switched off.
 @Tag("long")
+@Tag("patient")
 final class MinioArchiveTest {
     /// Objects of this size are more than the sockets' buffers hold.
     private static final int SEGMENT_MIB = 16;
@@ -144,6 +145,7 @@ final class MinioArchiveTest {
         arguments.add(usual.java().toString());
         arguments.addAll(usual.jvmArguments());
         return TestCluster.of(ClusterMode.SINGLE, 1)
+                .patient()
                 .startedBy(new NodeCommand(Path.of("/usr/bin/env"), arguments))
                 .with("archive", "s3://" + MinioServer.BUCKET + "/test")
                 .with(Map.of("segment-size", SEGMENT_MIB + "MiB", "retention-size", "1MiB", "archive-after", "1KiB"));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// The drill of `docs/mirror.md`, with its commands as they stand there, between two clusters of three nodes.
 @Tag("long")
+@Tag("patient")
 final class MirrorPageTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
 
@@ -48,7 +49,7 @@ final class MirrorPageTest {
                 .map(block -> block.group(1))
                 .toList();
         assertThat(blocks).hasSize(5);
-        try (var second = TestCluster.raft().start()) {
+        try (var second = TestCluster.raft().patient().start()) {
             var before = consumed(type(blocks.get(0), second), "first");
             assertThat(type(blocks.get(1), second)).contains("10 messages copied", "0 pending");
             assertThat(consumed(type(blocks.get(2), second), "first"))

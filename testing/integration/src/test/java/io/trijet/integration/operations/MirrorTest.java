@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 
 /// `trijet mirror` between two running clusters, in both directions.
 @Tag("long")
+@Tag("patient")
 final class MirrorTest {
     private static final int FIRST = 300;
 
@@ -61,10 +62,11 @@ final class MirrorTest {
     private final Clients here = new Clients(SharedCluster.namesrv());
     private final StringWriter reported = new StringWriter();
     private Clients there;
+    private DefaultMQProducer sourceProducer;
 
     @BeforeAll
     static void start() throws Exception {
-        elsewhere = TestCluster.of(ClusterMode.SINGLE, 1).start();
+        elsewhere = TestCluster.of(ClusterMode.SINGLE, 1).patient().start();
     }
 
     @AfterAll
@@ -73,7 +75,8 @@ final class MirrorTest {
     }
 
     @BeforeEach
-    void connect() {
+    void connect() throws Exception {
+        sourceProducer = here.producer();
         there = new Clients(elsewhere.namesrv());
     }
 
@@ -105,7 +108,7 @@ final class MirrorTest {
     }
 
     private void sendTo(String brokerName, String body) throws Exception {
-        here.producer().send(new Message(topic, body.getBytes(UTF_8)), new MessageQueue(topic, brokerName, 0));
+        sourceProducer.send(new Message(topic, body.getBytes(UTF_8)), new MessageQueue(topic, brokerName, 0));
     }
 
     /// What the group gets at the destination. There is one more message, so that a gap shows without waiting.
@@ -231,6 +234,7 @@ final class MirrorTest {
         send(here, "a", 8);
         consume(here, group, 8);
         try (var full = TestCluster.of(ClusterMode.SINGLE, 1)
+                .patient()
                 .with("max-consumer-offsets", "1")
                 .start()) {
             assertThat(exitCodeOfMirror(SharedCluster.namesrv(), full.namesrv()))
@@ -301,8 +305,8 @@ final class MirrorTest {
                 waiting.set(queues.stream().map(QueueStatus::waiting).toList());
             }
         };
-        try (var first = TestCluster.of(ClusterMode.SINGLE, 1).start();
-                var second = TestCluster.of(ClusterMode.SINGLE, 1).start();
+        try (var first = TestCluster.of(ClusterMode.SINGLE, 1).patient().start();
+                var second = TestCluster.of(ClusterMode.SINGLE, 1).patient().start();
                 var clients = new Clients(first.namesrv());
                 var runtime = new MirrorRuntime()) {
             first.createTopic(topic, 1);
@@ -328,7 +332,7 @@ final class MirrorTest {
 
     @Test
     void another_destination_gets_everything_although_the_mirror_has_the_same_name() throws Exception {
-        try (TestCluster first = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
+        try (TestCluster first = TestCluster.of(ClusterMode.SINGLE, 1).patient().start()) {
             send(here, "a", 40);
             mirror(SharedCluster.namesrv(), first.namesrv());
         }

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 /// The five questions of `docs/on-call.md` in a `BadNight`: by the page's commands as they stand there, and in a
 /// browser.
 @Tag("long")
+@Tag("patient")
+@Tag("needs:npm")
+@Tag("needs:chromium")
 final class OnCallTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
 
@@ -40,7 +43,7 @@ final class OnCallTest {
                 .results()
                 .map(block -> block.group(1).lines().toList())
                 .toList();
-        cluster = TestCluster.raft().start();
+        cluster = TestCluster.raft().patient().start();
         night = new BadNight(cluster);
         night.begin();
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The data directories of released versions, as `StoredSet` filled them: `src/test/released/MODE-VERSION.tar.gz`, with
 /// what it read there in `expected.tsv`.
+@Tag("patient")
 final class ReleasedDataTest {
     @Test
     void data_of_a_released_version_opens_whole() throws Exception {
@@ -47,15 +48,15 @@ final class ReleasedDataTest {
     void a_cluster_of_a_released_version_is_upgraded_and_moves_to_other_nodes() throws Exception {
         Path directory = Files.createTempDirectory("trijet-test");
         var lines = unpack("raft-0.1.0", directory);
-        try (TestCluster cluster = TestCluster.raft().in(directory).start()) {
+        try (TestCluster cluster = TestCluster.raft().patient().in(directory).start()) {
 
             cluster.add(2);
             String[] add = {"node", "add", cluster.at("n3"), cluster.at("n4")};
-            assertThat(cluster.trijet(add)).contains("trijet upgrade --finish");
-            assertThat(cluster.trijet("upgrade", "--finish")).startsWith("0 ");
+            assertThat(cluster.trijetHere(add)).contains("trijet upgrade --finish");
+            assertThat(cluster.trijetHere("upgrade", "--finish")).startsWith("0 ");
             for (String name : List.of("n3", "n4")) cluster.launch(name);
-            assertThat(cluster.trijet(add)).startsWith("0 ");
-            assertThat(cluster.trijet("node", "remove", "n0", "n1", "--linger", "0"))
+            assertThat(cluster.trijetHere(add)).startsWith("0 ");
+            assertThat(cluster.trijetHere("node", "remove", "n0", "n1", "--linger", "0"))
                     .startsWith("0 ");
             for (String name : List.of("n0", "n1")) cluster.kill(name);
             try (Clients clients = new Clients(cluster.node("n3").namesrvAddress())) {

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two teams on a cluster that speaks TLS only, also between its members, and serves only users.
 @Tag("long")
+@Tag("patient")
 final class SecuredClusterTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(1, Duration.ofMillis(5), OptionalInt.empty());
@@ -90,7 +91,7 @@ final class SecuredClusterTest {
 
     @Test
     void nothing_else_fails_while_a_leader_dies_a_certificate_is_replaced_and_a_user_revoked() throws Exception {
-        try (var cluster = TestCluster.raft().with(settings).start();
+        try (var cluster = TestCluster.raft().patient().with(settings).start();
                 var admins = Clients.secured(cluster.namesrv(), as("admin"));
                 var ones = Clients.secured(cluster.namesrv(), as("one"));
                 var twos = Clients.secured(cluster.namesrv(), as("two"))) {
@@ -131,7 +132,8 @@ final class SecuredClusterTest {
     @Test
     void users_permissions_and_messages_come_back_from_a_backup_once_all_nodes_are_lost() throws Exception {
         var backup = directory.resolve("backup");
-        try (var cluster = TestCluster.raft().brokerNames(1).with(settings).start()) {
+        try (var cluster =
+                TestCluster.raft().patient().brokerNames(1).with(settings).start()) {
             try (var admins = Clients.secured(cluster.namesrv(), as("admin"));
                     var ones = Clients.secured(cluster.namesrv(), as("one"))) {
                 allow(admins.admin(), cluster.plan().nodes().getFirst().brokerAddress(), "one");

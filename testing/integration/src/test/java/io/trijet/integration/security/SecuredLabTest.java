@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet up` and `trijet bench` with `--users --tls`: what a person types, in processes of their own.
 @Tag("long")
+@Tag("patient")
 final class SecuredLabTest {
     @TempDir
     private Path directory;
