@@ -79,7 +79,7 @@ stage_long-clusters() {
   [ "$tested_build" != "$home" ] || train
   for file in "${patient[@]}" "${alone[@]}"; do cluster_test "$file" --include-tag long; done
   await_shared
-  ! in_part long-chaos 2 || job long-chaos briefly chaos --scenario rot-new --scenario kill-all
+  ! in_part long-chaos 2 || job long-chaos briefly chaos --server --scenario rot-new --scenario kill-all
 }
 
 stage_long-packages() {

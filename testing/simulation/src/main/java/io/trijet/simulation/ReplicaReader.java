@@ -18,8 +18,7 @@ final class ReplicaReader {
     }
 
     /// Sets whether `view` and `leadership` return the node's own last view, which is up to half a second old. That
-    /// suits
-    /// directed tests, which ask after every event and wait until the node itself has seen a change.
+    /// suits directed tests, which ask after every event and wait until the node itself has seen a change.
     void readsPublished(boolean published) {
         readsPublished = published;
     }

@@ -105,11 +105,10 @@ final class DeletedQueues {
         return deletion.key().topic().substring(DELETED.length());
     }
 
-    /// The log now begins at `start`. Returns the queues of topics that were deleted below the previous start.
-    /// Those without a message from there on are to be forgotten.
-    ///
-    /// A topic that `isKept` outside the log may have been recreated, and have messages only there. Its last deletion
-    /// is remembered until that is no longer so.
+    /// The log now begins at `start`. Returns the queues of topics that were deleted below the previous start. Those
+    /// without a message from there on are to be forgotten. A topic that `isKept` outside the log may have been
+    /// recreated, and have messages only there. Its last deletion is remembered until that is no longer so.
+
     List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);

@@ -23,10 +23,8 @@ import java.util.concurrent.TimeoutException;
 /// Keeps thousands of sends in flight while a fault strikes. Used by one thread.
 ///
 /// The load is sustained from its start until half a second after `awaitSaturated`. Then each broker name gets its
-/// whole
-/// window at once every few seconds, and as soon as a leader is back after a failure. A load that stayed sustained
-/// would
-/// take all processors of a small machine, and its messages would take minutes to verify.
+/// whole window at once every few seconds, and as soon as a leader is back after a failure. A load that stayed
+/// sustained would take all processors of a small machine, and its messages would take minutes to verify.
 public final class PipelinedLoad implements AutoCloseable {
     /// More than the 4,096 requests that one node processes at a time.
     public static final int IN_FLIGHT = 4_500;

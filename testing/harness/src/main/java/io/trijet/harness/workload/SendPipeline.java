@@ -34,8 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The part of a `PipelinedLoad` for one queue: a thread that writes windows of pre-encoded sends to the queue's
-/// leader,
-/// and returns those that were acknowledged. It never repeats a send. Other threads may only read its progress.
+/// leader, and returns those that were acknowledged. It never repeats a send. Other threads may only read its progress.
 final class SendPipeline implements Callable<List<Acknowledged>> {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int SILENCE_MILLIS = 5_000;
