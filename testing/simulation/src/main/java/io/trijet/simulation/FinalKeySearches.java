@@ -55,7 +55,8 @@ final class FinalKeySearches {
             // An error, such as a busy node or a slow archive, makes no claim about the message.
             boolean isResult =
                     response.code() == ResponseCode.SUCCESS || response.code() == ResponseCode.QUERY_NOT_FOUND;
-            if (isResult && !contains(response, message)) checkDeleted(member, queue, message);
+            if (contains(response, message)) caller.cluster().situations().met(Situation.FOUND_BY_KEY);
+            else if (isResult) checkDeleted(member, queue, message);
         });
     }
 

@@ -97,7 +97,13 @@ final class ScenarioCluster {
         pass(1_000);
         await(
                 "all nodes serve",
-                () -> cluster.isWhole() && cluster.members().stream().allMatch(SimulatedMember::letsIn));
+                () -> cluster.isWhole() && cluster.members().stream().allMatch(ScenarioCluster::isReady));
+    }
+
+    /// A node that has just started closes its clients' connections until it knows the current users.
+    private static boolean isReady(SimulatedMember member) {
+        return member.letsIn()
+                && member.broker().orElseThrow().access().tooEarly().isEmpty();
     }
 
     /// Ends the run unless the condition holds, because later steps depend on it.

@@ -345,7 +345,6 @@ final class SimulatedCluster {
     }
 
     private void ended(SimulatedMember member, Throwable why) {
-        if (why instanceof NodesRenumberedException) System.err.println("RENUM " + world.seed()); // TEMP
         if (member.isExcused(why) || (why instanceof NodesRenumberedException && wasRecovered())) {
             situations.met(Situation.PROCESS_ENDED_BY_ITSELF);
         } else {

@@ -152,6 +152,7 @@ enum Situation {
     VERSION_5_TRANSACTION_CHECKED(In.RAFT),
     VERSION_5_RECALLED(In.RAFT),
     READ_FROM_REPLICA(In.REPLICATED),
+    FOUND_BY_KEY,
     CONSUMER_CAME_BACK,
     LOSS_COUNTED_IN_ASYNC(In.ASYNC),
     /// A consumer requested deleted messages and was redirected to a later offset.
