@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.earlier.EarlierBuild;
+import io.trijet.harness.rounds.Polling;
 import io.trijet.integration.client.GrpcClients;
 import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
@@ -17,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.junit.jupiter.api.Tag;
@@ -44,26 +46,29 @@ final class GrpcUpgradeTest {
         }
     }
 
+    /// That release defaults to one event loop, and can corrupt responses with several.
     @Test
     void from_level_3_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
-        upgrade("4880c55b", 3);
+        upgrade("4880c55b", 3, /* onServers= */ false);
     }
 
     @Test
     void from_level_4_clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
-        upgrade("0b7947a4", 4);
+        upgrade("0b7947a4", 4, /* onServers= */ true);
     }
 
-    private void upgrade(String commit, int level) throws Exception {
+    private static void during(Optional<ServerLoad> load, Polling.Work<Exception> step) throws Exception {
+        if (load.isPresent()) load.get().during(step);
+        else step.run();
+    }
+
+    private void upgrade(String commit, int level, boolean onServers) throws Exception {
         // Each start of a node reads this file anew.
         var arguments = Files.copy(released(commit), directory.resolve("node.args"));
         var present = Programs.node();
         var command = new NodeCommand(present.java(), List.of("@" + arguments, "-XX:TieredStopAtLevel=1"));
-        try (var cluster = TestCluster.raft()
-                        .startedBy(command)
-                        .onServers()
-                        .with(GrpcTraffic.SETTINGS)
-                        .start();
+        var setup = TestCluster.raft().startedBy(command).with(GrpcTraffic.SETTINGS);
+        try (var cluster = (onServers ? setup.onServers() : setup).start();
                 var clients = new GrpcClients(cluster.plan().grpcEndpoints(), true)) {
             cluster.createTopic("held", 1);
             GrpcClients.awaitFirstSends(cluster.plan().grpcEndpoints(), "held");
@@ -71,7 +76,7 @@ final class GrpcUpgradeTest {
             var held = new ArrayList<MessageView>();
             TestCluster.await("a message").until(() -> held.addAll(consumer.receive(1, Duration.ofHours(1))));
 
-            var load = ServerLoad.on(cluster, IN_FLIGHT);
+            Optional<ServerLoad> load = onServers ? Optional.of(ServerLoad.on(cluster, IN_FLIGHT)) : Optional.empty();
             try (var traffic = GrpcTraffic.start(cluster)) {
                 traffic.awaitMore();
                 Files.copy(
@@ -79,7 +84,7 @@ final class GrpcUpgradeTest {
                         arguments,
                         StandardCopyOption.REPLACE_EXISTING);
                 for (var node : cluster.plan().nodes()) {
-                    load.during(() -> {
+                    during(load, () -> {
                         assertThat(cluster.trijetHere("node", "drain", node.name()))
                                 .startsWith("0 ");
                         cluster.kill(node.name());
@@ -92,8 +97,10 @@ final class GrpcUpgradeTest {
                                 .path("featureLevel")
                                 .asInt())
                         .isEqualTo(level);
-                load.during(() ->
-                        assertThat(cluster.trijetHere("upgrade", "--finish")).startsWith("0 "));
+                during(
+                        load,
+                        () -> assertThat(cluster.trijetHere("upgrade", "--finish"))
+                                .startsWith("0 "));
                 traffic.awaitMore();
                 traffic.requireUndisturbed();
             }
@@ -101,7 +108,7 @@ final class GrpcUpgradeTest {
             // A handle that is not valid any more throws.
             consumer.changeInvisibleDuration(held.getFirst(), Duration.ofHours(1));
             consumer.ack(held.getFirst());
-            load.requireSound();
+            if (load.isPresent()) load.get().requireSound();
         }
     }
 }

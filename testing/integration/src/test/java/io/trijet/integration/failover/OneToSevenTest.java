@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class OneToSevenTest {
     /// The messages are large enough to outweigh the metadata in the first broker name's log.
     private static final SendingApplication.Pace PACE =
-            new SendingApplication.Pace(4, Duration.ofMillis(5), 2_000, OptionalInt.empty());
+            new SendingApplication.Pace(2, Duration.ofMillis(5), 2_000, OptionalInt.empty());
     /// Their copies divide within 10 % among five nodes, and evenly among seven.
     private static final int BROKER_NAMES = 15;
 

@@ -9,6 +9,7 @@ import apache.rocketmq.v2.Code;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.ResponseCode;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -30,10 +31,8 @@ final class ConnectionTimeoutsTest {
     void slow_then_stalled_then_idle_connections_are_closed() throws Exception {
         try (var cluster = DefaultCluster.start(TestCluster.raft().patient().brokerNames(1));
                 var node = new LoadedNode(cluster);
-                var idleHttp = new RawHttp(node.plan());
-                var stalledHttp = new RawHttp(follower(cluster))) {
-            assertThat(idleHttp.get("/v1/node")).isEqualTo(200);
-            assertThat(stalledHttp.get(largeBodyPath(cluster, node.topic()))).isEqualTo(200);
+                var idleHttp = requested(node.plan(), "/v1/node");
+                var stalledHttp = requested(follower(cluster), largeBodyPath(cluster, node.topic()))) {
             var topic = node.fill(node.topic(), 1, MIB);
             var slowCount = node.counter("client_frames_slow");
             var stalledCount = node.counter("client_stalled_closed");
@@ -85,6 +84,13 @@ final class ConnectionTimeoutsTest {
                     .isFalse();
             node.requireRecovery();
         }
+    }
+
+    /// Sends the request right after connecting, because a node waits only 10 s for it. Reads only the status.
+    private static RawHttp requested(NodePlan node, String path) throws IOException {
+        var caller = new RawHttp(node);
+        assertThat(caller.get(path)).isEqualTo(200);
+        return caller;
     }
 
     private static NodePlan follower(DefaultCluster cluster) throws InterruptedException {

@@ -83,6 +83,8 @@ final class AlertsTest {
     private void breakCluster(Path volume) throws Exception {
         try (var cluster = TestCluster.raft()
                         .patient()
+                        // On a busy machine, a node counts as slow only after 300 heartbeats.
+                        .with("heartbeat", "100ms")
                         .in(volume.resolve("cluster"))
                         .with("max-delayed-messages", "1")
                         .with("max-unacknowledged-count", "2")

@@ -10,6 +10,7 @@ import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
+import io.trijet.integration.cluster.RouteRefresh;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.operations.BackupCommands;
 import io.trijet.integration.traffic.Sends;
@@ -93,8 +94,9 @@ final class SecuredClusterTest {
     void nothing_else_fails_while_a_leader_dies_a_certificate_is_replaced_and_a_user_revoked() throws Exception {
         try (var cluster = TestCluster.raft().patient().with(settings).start();
                 var admins = Clients.secured(cluster.namesrv(), as("admin"));
-                var ones = Clients.secured(cluster.namesrv(), as("one"));
-                var twos = Clients.secured(cluster.namesrv(), as("two"))) {
+                // These must get through the failover with the routes that they have.
+                var ones = Clients.secured(cluster.namesrv(), as("one")).refreshing(RouteRefresh.DEFAULT);
+                var twos = Clients.secured(cluster.namesrv(), as("two")).refreshing(RouteRefresh.DEFAULT)) {
             var admin = admins.admin();
             var broker = cluster.plan().nodes().getFirst().brokerAddress();
             for (var team : List.of("one", "two")) allow(admin, broker, team);
