@@ -10,6 +10,9 @@ import picocli.CommandLine;
 
 /// The exit code and standard output of `trijet sim`, run in this JVM with real clocks that stand still.
 public record SimCommand(int exitCode, String output) {
+    /// The output names this check if a seed never ends.
+    public static final String HANG = SeedRunner.HANG;
+
     public static SimCommand run(List<String> arguments) {
         var out = new ByteArrayOutputStream();
         var ignored = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);

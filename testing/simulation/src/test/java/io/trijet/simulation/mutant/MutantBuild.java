@@ -46,13 +46,13 @@ final class MutantBuild {
         return all;
     }
 
-    /// Writes the patched sources and their classes to `directory`. `module` is the one that will run them.
-    synchronized void compile(MutantPatch patch, String module, Path directory) throws IOException {
+    /// Writes the patched sources and their classes to `directory`.
+    synchronized void compile(MutantPatch patch, Path directory) throws IOException {
         var sources = new ArrayList<Path>();
         for (var source : patch.applied(root).entrySet())
             sources.add(
                     Files.writeString(directory.resolve(Path.of(source.getKey()).getFileName()), source.getValue()));
-        files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath(module));
+        files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath(patch.module()));
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(directory));
         var errors = new StringWriter();
         var options = List.of("-nowarn", "-proc:none", "-implicit:none");

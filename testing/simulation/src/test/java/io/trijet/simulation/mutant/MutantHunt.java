@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(name = "mutants", exitCodeOnExecutionException = MutantHunt.BROKEN_EXIT_CODE)
 final class MutantHunt implements Callable<Integer> {
     static final int BROKEN_EXIT_CODE = 70;
-    private static final int MAX_NOTE_CHARS = 140;
+    private static final int MAX_NOTE_CHARS = 240;
 
     private enum Verdict {
         CAUGHT(0),
@@ -71,6 +72,7 @@ final class MutantHunt implements Callable<Integer> {
     private final Path root = Path.of("").toAbsolutePath();
     private final MutantBuild build = new MutantBuild(root);
     private final Set<List<String>> passedUnpatched = ConcurrentHashMap.newKeySet();
+    private final Map<Thread, MutantJvm> jvms = new ConcurrentHashMap<>();
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new MutantHunt()).execute(arguments));
@@ -85,6 +87,8 @@ final class MutantHunt implements Callable<Integer> {
                 return BROKEN_EXIT_CODE;
             }
         if (!only.isEmpty()) patches.removeIf(patch -> !only.contains(patch.number()));
+        // Consecutive mutants of one module share a JVM.
+        patches.sort(Comparator.comparing(MutantPatch::module));
         var selected = part(patches, part);
         if (selected.isPresent() && threads >= 1) return huntAll(selected.get());
         System.err.println("trijet: --part must be I/N with I from 1 to N, and --threads at least 1; they were " + part
@@ -136,8 +140,9 @@ final class MutantHunt implements Callable<Integer> {
 
     private Verdict hunt(MutantPatch patch, Path directory) throws InterruptedException {
         long began = System.nanoTime();
-        var trial = new MutantTrial(patch, build, directory, passedUnpatched, Duration.ofMinutes(minutes));
-        var outcome = judge(patch, trial);
+        var jvm = jvms.computeIfAbsent(Thread.currentThread(), _ -> new MutantJvm(build));
+        var trial = new MutantTrial(patch, jvm, directory, passedUnpatched, Duration.ofMinutes(minutes));
+        var outcome = judge(patch, directory, trial);
         var cells = List.of(
                 patch.name(),
                 String.join(" ", patch.caughtBy()),
@@ -149,13 +154,15 @@ final class MutantHunt implements Callable<Integer> {
         return outcome.verdict;
     }
 
-    private Outcome judge(MutantPatch patch, MutantTrial trial) throws InterruptedException {
+    private Outcome judge(MutantPatch patch, Path directory, MutantTrial trial) throws InterruptedException {
         try {
+            build.compile(patch, Files.createDirectories(directory));
             var found = trial.run(
                     seeds.or(() -> patch.head("Seeds").map(Integer::parseInt)).orElse(0));
             if (found.isEmpty()) return new Outcome(Verdict.SURVIVED, "");
             if (recordsHints) patch.writeHint(found.get().by());
-            return new Outcome(Verdict.CAUGHT, found.get().what());
+            return new Outcome(
+                    Verdict.CAUGHT, found.get().by() + ": " + found.get().what().replaceAll("\\s+", " "));
         } catch (TimeoutException _) {
             return new Outcome(Verdict.TIMED_OUT, "");
         } catch (IOException e) {

@@ -60,6 +60,15 @@ record MutantPatch(Path file, List<String> lines) {
         return List.of(head("Caught by").orElse("").split(" ", -1));
     }
 
+    boolean isForSeeds() {
+        return caughtBy().getFirst().equals("sim");
+    }
+
+    /// The module that runs the seeds or the test.
+    String module() {
+        return isForSeeds() ? "simulation" : caughtBy().get(1);
+    }
+
     void writeHint(String hint) throws IOException {
         var changed = new ArrayList<>(head());
         changed.removeIf(line -> line.startsWith("Hint: "));

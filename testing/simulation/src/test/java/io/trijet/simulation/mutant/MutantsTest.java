@@ -35,9 +35,8 @@ final class MutantsTest {
     void a_patch_applies_and_says_who_must_notice_it(MutantPatch patch) throws IOException {
         assertThat(patch.head("Mutant")).isPresent();
         var by = patch.caughtBy();
-        assertThat(String.join(" ", by)).matches("sim --mode [a-z]+.*|test [a-z]+ [a-zA-Z.]+(#\\w+)?");
-        if (by.getFirst().equals("sim"))
-            assertThat(patch.head("Seeds").orElse("")).matches("[0-9]+");
+        assertThat(String.join(" ", by)).matches("sim( --.+)?|test [a-z]+ [a-zA-Z.]+(#\\w+)?");
+        if (patch.isForSeeds()) assertThat(patch.head("Seeds").orElse("")).matches("[0-9]+");
         assertThat(patch.applied(ROOT)).isNotEmpty();
     }
 
