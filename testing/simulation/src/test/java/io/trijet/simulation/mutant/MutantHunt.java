@@ -124,6 +124,7 @@ final class MutantHunt implements Callable<Integer> {
                 if (done % 10 == 0) System.err.println(done + " of " + patches.size() + " mutants: " + text(totals));
             }
         }
+        for (var jvm : jvms.values()) jvm.stop();
         System.out.println("\n" + patches.size() + " mutants in " + secondsSince(began) + " s: " + text(totals)
                 + "; logs are in " + work);
         return totals.keySet().stream()
@@ -162,13 +163,19 @@ final class MutantHunt implements Callable<Integer> {
             if (found.isEmpty()) return new Outcome(Verdict.SURVIVED, "");
             if (recordsHints) patch.writeHint(found.get().by());
             return new Outcome(
-                    Verdict.CAUGHT, found.get().by() + ": " + found.get().what().replaceAll("\\s+", " "));
+                    Verdict.CAUGHT,
+                    found.get().by() + ": " + oneLine(found.get().what()));
         } catch (TimeoutException _) {
             return new Outcome(Verdict.TIMED_OUT, "");
         } catch (IOException e) {
             System.err.println("trijet: " + e.getMessage());
             return new Outcome(Verdict.BROKEN, "");
         }
+    }
+
+    /// Drops the stack frames of a seed's failure.
+    private static String oneLine(String failure) {
+        return failure.replaceAll(" at \\w+\\.java:\\d+", "").replaceAll("\\s+", " ");
     }
 
     private static long secondsSince(long nanos) {

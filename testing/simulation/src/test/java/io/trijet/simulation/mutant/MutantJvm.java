@@ -62,8 +62,8 @@ final class MutantJvm {
     }
 
     /// The next request gets a new JVM.
-    void stop() {
-        if (process != null) process.destroyForcibly();
+    void stop() throws InterruptedException {
+        if (process != null) process.destroyForcibly().waitFor();
         process = null;
     }
 

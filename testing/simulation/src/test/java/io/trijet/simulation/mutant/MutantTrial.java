@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 /// The hint of the patch is tried first, so a search is needed only once it is stale.
 final class MutantTrial {
     private static final Pattern FAILED_SEED = Pattern.compile("(?ms)^seed \\d+ [A-Z]+ (.*?) \\| again: ");
-    private static final Pattern FAILED_TEST =
-            Pattern.compile("(?m)^JUnit Jupiter .*?> (\\w+)\\(.* :: FAILED\\s+(?:\\w+\\.)*((?s:.*))");
+    private static final Pattern FAILED_TEST = Pattern.compile(
+            "(?m)^JUnit Jupiter .*?> (\\w+)\\(.* :: FAILED\\s+(?:\\w+\\.)*((?s:.*?))\\s+(?:at \\S+\\(|Test run finished)");
     private static final Pattern LINKAGE_ERROR =
             Pattern.compile("(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|Linkage)Error");
 
