@@ -109,6 +109,10 @@ enum Fault {
     DRILLS,
     /// Two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
+    /// No fault, and never drawn: the run has only the kinds that were asked for, and each strikes more often.
+    FOCUSED,
+    /// No fault, and never drawn: the run has transactions, delayed messages and POP consumers, even with a light load.
+    ALL_CLIENTS,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
     LIGHT_LOAD;
 
@@ -180,6 +184,8 @@ enum Fault {
                     SMALL_HEAPS,
                     SMALL_SIZES,
                     LOW_LIMITS,
+                    FOCUSED,
+                    ALL_CLIENTS,
                     LIGHT_LOAD -> true;
         };
     }

@@ -17,6 +17,7 @@ final class FaultMix {
     /// The percentage of seeds that draw a kind, among those whose mode allows it, if it is not the usual one.
     private static final Map<Fault, Integer> PERCENT = Map.ofEntries(
             Map.entry(Fault.ADD_SHARD, 22),
+            Map.entry(Fault.ALL_CLIENTS, 0),
             Map.entry(Fault.BACKUP, 33),
             Map.entry(Fault.BURST, 17),
             Map.entry(Fault.CHANGE_VOTERS, 33),
@@ -25,6 +26,7 @@ final class FaultMix {
             Map.entry(Fault.EDIT_SETTINGS, 33),
             Map.entry(Fault.FAILING_CONSUMERS, 25),
             Map.entry(Fault.FLOOD, 12),
+            Map.entry(Fault.FOCUSED, 0),
             Map.entry(Fault.LIGHT_LOAD, 0),
             Map.entry(Fault.LOOPS, 33),
             Map.entry(Fault.LOST_MAJORITY, 13),
@@ -87,6 +89,7 @@ final class FaultMix {
     }
 
     private static void apply(RunOptions options, Set<Fault> chosen) {
+        if (options.with().contains(Fault.FOCUSED)) chosen.clear();
         if (!options.with().isEmpty()) chosen.removeAll(DOMINANT);
         if (options.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
         // The clusters of mirrors and scenarios do not grow, so they cannot reach every size.

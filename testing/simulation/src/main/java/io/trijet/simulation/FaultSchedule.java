@@ -11,6 +11,8 @@ final class FaultSchedule extends FaultSource {
     /// Number of kinds that together reach the planned average rate.
     private static final int KINDS = 10;
 
+    private static final int FOCUSED_KINDS = 3;
+
     private final Fault fault;
     private final RandomGenerator when;
     private final MachineFailures machines;
@@ -34,7 +36,8 @@ final class FaultSchedule extends FaultSource {
     }
 
     private long calm() {
-        long mean = cluster.plan().intensity().meanCalmNanos() * KINDS;
+        int kinds = cluster.plan().faults().contains(Fault.FOCUSED) ? FOCUSED_KINDS : KINDS;
+        long mean = cluster.plan().intensity().meanCalmNanos() * kinds;
         return 1 + (long) (-Math.log(1 - when.nextDouble()) * mean);
     }
 
@@ -99,6 +102,8 @@ final class FaultSchedule extends FaultSource {
                     DAYS,
                     DRILLS,
                     MIRROR,
+                    FOCUSED,
+                    ALL_CLIENTS,
                     LIGHT_LOAD -> {}
             case PROMOTE -> {
                 // In `async`, a promotion weakens the guarantees that the run can check.

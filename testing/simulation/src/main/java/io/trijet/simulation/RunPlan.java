@@ -158,6 +158,14 @@ record RunPlan(
                 onlySizes);
     }
 
+    boolean hasTransactions() {
+        return load.hasTransactions() || faults.contains(Fault.ALL_CLIENTS);
+    }
+
+    boolean hasOnlyPlainClients() {
+        return isLight() && !faults.contains(Fault.ALL_CLIENTS);
+    }
+
     boolean isLight() {
         return faults.contains(Fault.LIGHT_LOAD);
     }
@@ -193,7 +201,9 @@ record RunPlan(
         // What version 5 consumers are owed must not be deleted.
         if (faults.contains(Fault.VERSION_5)) return drawn.keepingTopic(RetentionPlan.ALL);
         // A message that had to leave may never have been popped.
-        return drawn.isTopicSized() && SimulatedPops.areIn(world) ? drawn.keepingTopic(RetentionPlan.ALL) : drawn;
+        return drawn.isTopicSized() && SimulatedPops.areIn(world, faults)
+                ? drawn.keepingTopic(RetentionPlan.ALL)
+                : drawn;
     }
 
     private static int shards(World world, Set<Fault> faults) {

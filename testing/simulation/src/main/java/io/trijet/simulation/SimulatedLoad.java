@@ -40,7 +40,7 @@ final class SimulatedLoad {
         plan = cluster.plan();
         for (int i = 0; i < plan.load().producers(); i++) machines.add(new NodeId("p" + i));
         for (int i = 0; i < plan.load().consumers(); i++) machines.add(new NodeId("c" + i));
-        if (plan.load().hasTransactions()) machines.add(new NodeId("t0"));
+        if (plan.hasTransactions()) machines.add(new NodeId("t0"));
         clocks = new LeaderClockWatcher(cluster);
         pops = new SimulatedPops(cluster, history, clocks);
         machines.addAll(pops.machines());
@@ -54,7 +54,7 @@ final class SimulatedLoad {
     }
 
     List<String> topics() {
-        return plan.load().hasTransactions() ? List.of(TOPIC, SimulatedTransactions.TOPIC) : List.of(TOPIC);
+        return plan.hasTransactions() ? List.of(TOPIC, SimulatedTransactions.TOPIC) : List.of(TOPIC);
     }
 
     Stream<GroupConfig> groups() {
@@ -79,10 +79,10 @@ final class SimulatedLoad {
             var caller = new SimulatedClient(cluster, machines.get(plan.load().producers() + i));
             for (var queue : queues()) consumers.add(new SimulatedConsumer(caller, "group-" + i, queue, history));
         }
-        if (plan.load().hasTransactions())
+        if (plan.hasTransactions())
             transactions.add(new SimulatedTransactions(new SimulatedClient(cluster, new NodeId("t0"))));
         // Else nobody can say when a message is due.
-        if (WrongClocks.isTimeKnown(plan) && !plan.isLight())
+        if (WrongClocks.isTimeKnown(plan) && !plan.hasOnlyPlainClients())
             delayed.add(new DelayedProducer(new SimulatedClient(cluster, new NodeId("d0"))));
         delayed.forEach(DelayedProducer::start);
         producers.forEach(SimulatedProducer::start);

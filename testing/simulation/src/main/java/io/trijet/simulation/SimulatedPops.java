@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -39,13 +40,14 @@ final class SimulatedPops {
         this.clocks = clocks;
         this.cluster = cluster;
         this.history = history;
-        machines = areIn(cluster.world()) && !cluster.plan().isLight()
+        machines = areIn(cluster.world(), cluster.plan().faults())
+                        && !cluster.plan().hasOnlyPlainClients()
                 ? List.of(new NodeId("w0"), new NodeId("w1"))
                 : List.of();
     }
 
-    static boolean areIn(World world) {
-        return world.random("pops").nextInt(3) == 0;
+    static boolean areIn(World world, Set<Fault> faults) {
+        return world.random("pops").nextInt(3) == 0 || faults.contains(Fault.ALL_CLIENTS);
     }
 
     List<NodeId> machines() {
