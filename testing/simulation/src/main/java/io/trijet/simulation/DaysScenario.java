@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
@@ -13,17 +12,13 @@ import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.TransactionLimits;
 import io.trijet.shard.timer.DelayLevels;
 import io.trijet.simulation.checker.QueueId;
-import io.trijet.world.SimulatedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
-/// The scenario of `Fault.DAYS`: two weeks with little traffic, the default retention and the default delay levels.
+/// The scenario of `Fault.DAYS`: four weeks with little traffic, the default retention and the default delay levels.
 /// Everything that has a time limit must expire at that time, and the nodes must stop growing.
 final class DaysScenario {
     /// Few checks, because the cluster must run during all of them.
@@ -58,7 +53,7 @@ final class DaysScenario {
         client.fill(diary, 2);
         deadlines.expect("the log is deleted", Duration.ofHours(72), SOON, () -> client.minOffset(diary) > 0);
         deadlines.awaitAll();
-        checkSteadyState(diary);
+        new SteadyState(stage, deadlines, diary).check();
         stage.finish();
         stage.cluster.situations().met(Situation.DAYS_PASSED);
     }
@@ -162,47 +157,5 @@ final class DaysScenario {
                 Duration.ofHours(hours),
                 SOON,
                 () -> client.read(queue).isEmpty());
-    }
-
-    /// With the same traffic every day, a node holds no more after ten days than after five.
-    private void checkSteadyState(QueueId diary) {
-        var before = passDays(diary, 5);
-        var after = passDays(diary, 5);
-        before.forEach((what, amount) -> stage.require(
-                "nothing grows with age",
-                after.getOrDefault(what, 0L) <= amount + amount / 4,
-                what + " in " + after + " after " + before));
-    }
-
-    /// Returns the most that any node held at the end of one of these days.
-    private Map<String, Long> passDays(QueueId diary, int count) {
-        var peaks = new TreeMap<String, Long>();
-        var starts = new ArrayList<Long>();
-        for (int day = 0; day < count; day++) {
-            starts.add(client.maxOffset(diary));
-            client.fill(diary, 2);
-            deadlines.advanceTo(stage.world.nanos() + Duration.ofDays(1).toNanos());
-            long first = client.minOffset(diary);
-            stage.require("the last two days are kept", first <= starts.get(Math.max(0, day - 1)), first);
-            for (var member : stage.cluster.members()) measure(member.machine(), peaks);
-        }
-        return peaks;
-    }
-
-    private static void measure(SimulatedNode machine, Map<String, Long> peaks) {
-        var disk = machine.disk();
-        var memory = machine.environment().memory();
-        peaks.merge(
-                "files",
-                disk.tree().stream()
-                        .mapToLong(directory -> directory.names().size())
-                        .sum(),
-                Math::max);
-        peaks.merge("open files", (long) disk.openPaths().size(), Math::max);
-        peaks.merge("disk bytes", disk.totalBytes() - disk.usableBytes(), Math::max);
-        peaks.merge(
-                "heap bytes",
-                Stream.of(MemoryShare.values()).mapToLong(memory::usedBytes).sum(),
-                Math::max);
     }
 }

@@ -103,7 +103,7 @@ enum Fault {
     FAILING_CONSUMERS,
     /// Producers overload the cluster until it sheds sends (`FloodScenario`).
     FLOOD,
-    /// Two weeks pass with little traffic (`DaysScenario`).
+    /// Four weeks pass with little traffic (`DaysScenario`).
     DAYS,
     /// Clients and operators use the less common requests between crashes (`DrillScenario`).
     DRILLS,
