@@ -8,13 +8,14 @@ import io.trijet.storage.record.ArchivedRecordException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The cache of archived blocks on a disk that is full. A block holds about six records, and some lie in two.
+/// The cache of archived blocks on a full or failing disk. A block holds about six records, and some lie in two.
 final class ArchiveCacheTest {
     private static final QueueKey QUEUE = KeptFixture.QUEUES.getFirst();
     private static final int ARCHIVED_MESSAGES = 20;
@@ -85,5 +86,43 @@ final class ArchiveCacheTest {
         machine.world.runFor(Duration.ofSeconds(6).toNanos());
         for (int offset = 0; offset < ARCHIVED_MESSAGES; offset++)
             assertThat(read(offset)).isEqualTo(KeptFixture.text(4 * offset));
+    }
+
+    @Test
+    void a_failed_write_leaves_no_reader_of_another_object_waiting() throws IOException {
+        machine.root().faults().failWrites(name -> name.endsWith("fetched"), 1);
+        var offsets = List.of(0, firstOffsetFrom(test.archived.firstKey()));
+        for (int offset : offsets) assertThat(poll(offset)).isEmpty();
+
+        machine.settle();
+
+        var found = new ArrayList<String>();
+        for (int offset : offsets) poll(offset).ifPresent(found::add);
+        assertThat(found).hasSize(2);
+        assertThat(machine.meter().count(StorageMetric.ARCHIVE_READS_FAILED)).isOne();
+    }
+
+    private int firstOffsetFrom(long position) throws IOException {
+        int offset = 0;
+        while (test.replica.queues.get(QUEUE, offset).orElseThrow().record() < position) offset++;
+        return offset;
+    }
+
+    @Test
+    void a_cached_block_that_cannot_be_read_is_fetched_again() throws IOException {
+        assertThat(read(0)).isEqualTo(KeptFixture.text(0));
+        long fetchedBytes = machine.meter().count(StorageMetric.ARCHIVE_BYTES_FETCHED);
+        // Like a bad sector, which stays unreadable until it is written.
+        machine.root()
+                .faults()
+                .failReads(
+                        name -> name.endsWith("fetched")
+                                && machine.meter().count(StorageMetric.ARCHIVE_BYTES_FETCHED) == fetchedBytes,
+                        Integer.MAX_VALUE);
+        assertThat(read(0)).contains("cannot read it from the disk cache");
+
+        machine.world.runFor(Duration.ofSeconds(6).toNanos());
+
+        assertThat(read(0)).isEqualTo(KeptFixture.text(0));
     }
 }

@@ -183,7 +183,7 @@ final class ArchiveBlockCache {
             context.meter().add(StorageMetric.ARCHIVE_BYTES_FETCHED, bytes.byteSize());
             whenReported.accept(block.object);
         } catch (IOException e) {
-            close();
+            discardBlocks();
             reject(block.object, "cannot cache it on disk: " + e.getMessage());
         }
     }
@@ -220,13 +220,18 @@ final class ArchiveBlockCache {
         reject(object, why);
     }
 
-    /// What was fetched is void.
+    /// Also abandons the fetches in progress, without reporting them.
     void close() {
+        underWay.clear();
+        putOff.clear();
+        discardBlocks();
+    }
+
+    /// Deletes the file. Fetches in progress continue into a new one, because readers are waiting for them.
+    void discardBlocks() {
         places.clear();
         free.clear();
         placeCount = 0;
-        underWay.clear();
-        putOff.clear();
         var open = file;
         file = null;
         if (open == null) return;

@@ -147,6 +147,7 @@ public final class KeptArchive implements ArchivedRecords {
         } catch (CorruptRecordException e) {
             throw e;
         } catch (IOException e) {
+            blocks.get().discardBlocks();
             blocks.get().reject(object, "cannot read it from the disk cache: " + e.getMessage());
         }
         var rejection = blocks.get().rejection(object);
