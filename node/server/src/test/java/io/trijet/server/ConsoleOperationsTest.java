@@ -46,6 +46,33 @@ class ConsoleOperationsTest extends ConsoleNode {
     }
 
     @Test
+    void a_malformed_change_of_quotas_or_settings_is_rejected_and_changes_nothing() throws Exception {
+        var quota = "{\"who\":\"group:g\",\"limits\":{\"out\":\"50/s\"}}";
+        assertThat(post("/v1/console/quota", quota).statusCode()).isEqualTo(200);
+        var settings = get("/v1/config").body();
+        var requests = """
+                console/quota {'who':'group:g'}
+                console/quota {'who':'group:g','limits':{}}
+                console/quota {'who':'group:g','limits':'1/s'}
+                console/quota {'who':'group:g','limits':[{'out':'1/s'}]}
+                console/quota {'who':'group:g','limits':{'out':['1/s']}}
+                console/quota {'who':'group:g','limits':{'otu':''}}
+                config {'scope':['node:n0'],'set':{'max-topics':'500'}}
+                config {'set':{'max-topics':'500'},'remove':'retention'}
+                config {'set':['max-topics=500'],'remove':['retention']}
+                config/preview {'scope':{'node':'n0'},'set':{'retention':'1h'}}
+                """;
+
+        assertThat(requests.replace('\'', '"').lines()).allSatisfy(request -> {
+            var parts = request.split(" ", 2);
+            assertThat(post("/v1/" + parts[0], parts[1]).statusCode()).isEqualTo(400);
+        });
+
+        assertThat(json("quotas").path("quotas")).containsExactly(JSON.readTree(quota));
+        assertThat(get("/v1/config").body()).isEqualTo(settings);
+    }
+
+    @Test
     void a_reset_is_previewed_for_each_kind_of_target() throws Exception {
         deadLetter("poison");
         for (int i = 0; i < 2; i++) sendMessage("T", 0, "", "m");

@@ -13,11 +13,14 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.state.ChangeEvents;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -50,7 +53,7 @@ final class ConfigRoutes {
     private void preview(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "scope", "set", "remove");
-        var scope = body.path("scope").asString(SettingScope.CLUSTER.toString());
+        var scope = scope(body);
         send(response, SettingsPreview.of(node, scope, change(body)));
     }
 
@@ -64,7 +67,7 @@ final class ConfigRoutes {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "scope", "set", "remove");
         checkSuper(request);
-        var scope = body.path("scope").asString(SettingScope.CLUSTER.toString());
+        var scope = scope(body);
         change(request, scope, change(body));
         send(response, page());
     }
@@ -80,15 +83,22 @@ final class ConfigRoutes {
             throw Problem.wrongParameter(
                     "'" + who + "' is not a quota entity",
                     "'who' must be user:NAME, client:ID, topic:NAME or group:NAME");
+        change(request, who, quotaChange(table(body, "limits")));
+        send(response, Map.of("who", who));
+    }
+
+    private static SettingsChange quotaChange(Map<String, String> limits) {
+        var known = Arrays.stream(QuotaKind.values()).map(QuotaKind::option).toList();
+        var hint = "the limits are " + String.join(", ", known);
+        if (limits.isEmpty()) throw Problem.wrongParameter("field 'limits' is missing or empty", hint);
         var set = new TreeMap<String, String>();
         var removed = new ArrayList<String>();
-        for (var limit : body.path("limits").properties()) {
-            var value = limit.getValue().asString("").strip();
-            if (value.isEmpty()) removed.add("quota-" + limit.getKey());
-            else set.put("quota-" + limit.getKey(), value);
-        }
-        change(request, who, new SettingsChange(set, removed));
-        send(response, Map.of("who", who));
+        limits.forEach((name, value) -> {
+            if (!known.contains(name)) throw Problem.wrongParameter("unknown limit '" + name + "'", hint);
+            if (value.isBlank()) removed.add("quota-" + name);
+            else set.put("quota-" + name, value.strip());
+        });
+        return new SettingsChange(set, removed);
     }
 
     private void change(ServerRequest request, String scope, SettingsChange change) {
@@ -130,15 +140,37 @@ final class ConfigRoutes {
         });
     }
 
+    private static String scope(JsonNode body) {
+        return body.hasNonNull("scope") ? text("scope", body.path("scope")) : SettingScope.CLUSTER.toString();
+    }
+
     private static SettingsChange change(JsonNode body) {
-        var set = new TreeMap<String, String>();
-        for (var each : body.path("set").properties())
-            set.put(each.getKey(), each.getValue().asString(""));
-        var removed = new ArrayList<String>();
-        for (var each : body.path("remove")) removed.add(each.asString(""));
+        var set = table(body, "set");
+        if (body.hasNonNull("remove") && !body.path("remove").isArray()) throw wrongType("remove", "an array");
+        var removed = body.path("remove")
+                .valueStream()
+                .map(key -> text("remove[]", key))
+                .toList();
         if (set.isEmpty() && removed.isEmpty())
             throw Problem.wrongParameter(
                     "there is nothing to change", "send for example {\"set\":{\"retention\":\"48h\"}}");
         return new SettingsChange(set, removed);
+    }
+
+    /// Returns the members of an object as text; none if the field is missing.
+    private static SortedMap<String, String> table(JsonNode body, String field) {
+        if (body.hasNonNull(field) && !body.path(field).isObject()) throw wrongType(field, "an object");
+        var table = new TreeMap<String, String>();
+        for (var each : body.path(field).properties()) table.put(each.getKey(), text(each.getKey(), each.getValue()));
+        return table;
+    }
+
+    private static String text(String field, JsonNode value) {
+        if (!value.isValueNode()) throw wrongType(field, "a string");
+        return value.asString("");
+    }
+
+    private static Problem wrongType(String field, String type) {
+        return Problem.wrongParameter("field '" + field + "' has the wrong type", "send " + type);
     }
 }
