@@ -62,7 +62,7 @@ abstract class ConsoleNode {
         flags.put("data", directory.resolve("data").toString());
         flags.put("segment-size", "64MiB");
         for (var key : new String[] {"broker-listen", "member-listen", "namesrv-listen", "http-listen"})
-            flags.put(key, "127.0.0.1:" + FreePort.next());
+            flags.putIfAbsent(key, "127.0.0.1:" + FreePort.next());
         var arguments = flags.entrySet().stream().map(flag -> "-D" + flag.getKey() + "=" + flag.getValue());
         assertThat(Main.run(Stream.concat(Stream.of("format"), arguments).toArray(String[]::new)))
                 .isZero();
@@ -129,6 +129,10 @@ abstract class ConsoleNode {
 
     /// The id of its place.
     String sendMessage(String topic, int queue, String properties, String body) throws IOException {
+        return sendMessage(Fields.NONE, topic, queue, properties, body);
+    }
+
+    String sendMessage(Fields extra, String topic, int queue, String properties, String body) throws IOException {
         var fields =
                 Fields.of("producerGroup", "p", "topic", topic, "defaultTopic", "TBW102", "defaultTopicQueueNums", "4");
         var more = Fields.of(
@@ -142,7 +146,7 @@ abstract class ConsoleNode {
                 "0",
                 "properties",
                 properties);
-        var all = Fields.builder().addAll(fields).addAll(more).build();
+        var all = Fields.builder().addAll(fields).addAll(more).addAll(extra).build();
         return Objects.requireNonNull(
                 ask(RequestCode.SEND_MESSAGE, all, body).fields().get("msgId"));
     }
@@ -150,7 +154,12 @@ abstract class ConsoleNode {
     /// A message with which the consumer group `g` had no luck.
     void deadLetter(String body) throws IOException {
         ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, "{\"groupName\":\"g\"}");
-        var sent = MessageId.parse(sendMessage("T", 0, "UNIQ_KEY\u0001U1\u0002", body));
+        var id = sendMessage("T", 0, "UNIQ_KEY\u0001U1\u0002", body);
+        // A send is acknowledged before it is indexed.
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> get("/v1/console/messages?id=" + id).statusCode() == 200);
+        var sent = MessageId.parse(id);
         var back = Fields.of("offset", Long.toString(sent.physicalOffset()), "group", "g", "delayLevel", "-1");
         ask(RequestCode.CONSUMER_SEND_MSG_BACK, back, "");
     }

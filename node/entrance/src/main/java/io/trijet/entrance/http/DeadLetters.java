@@ -50,14 +50,16 @@ final class DeadLetters {
     }
 
     private List<Long> copies(String consumer, FoundMessage letter) {
-        return copies(retries(consumer, letter.uniqueKey().orElse("")), letter.id())
+        return copies(retries(consumer, letter.id(), letter.uniqueKey().orElse("")), letter.id())
                 .map(FoundMessage::storedAtMillis)
                 .toList();
     }
 
-    /// The newest messages with this key in the group's retry topic.
-    private List<MessageRow> retries(String consumer, String uniqueKey) {
-        return lookup.withKey(Names.retryTopic(consumer), uniqueKey);
+    /// The newest messages with this key in the group's retry topic, in the shard of the dead letter with this id.
+    private List<MessageRow> retries(String consumer, String id, String uniqueKey) {
+        if (uniqueKey.isEmpty()) return List.of();
+        int shard = ClusterQueries.shardOf(MessageId.parse(id).physicalOffset());
+        return lookup.withKey(Names.retryTopic(consumer), uniqueKey, number -> number == shard);
     }
 
     /// Retries of a redriven message do not count: their attempt count is above zero.
@@ -71,16 +73,15 @@ final class DeadLetters {
     RedriveResult sendAgain(String consumer, String id, int times) {
         var letter = find(consumer, id);
         var uniqueKey = letter.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
-        var known = retries(consumer, uniqueKey);
+        var known = retries(consumer, id, uniqueKey);
         // A redrive is acknowledged before its copy is indexed here.
         for (int looks = 1; copies(known, id).count() < times && looks < MAX_LOOKS; looks++) {
             LockSupport.parkNanos(LOOK_PAUSE.toNanos());
-            known = retries(consumer, uniqueKey);
+            known = retries(consumer, id, uniqueKey);
         }
         long before = copies(known, id).count();
         if (before != times) throw repeated("the message was redriven " + before + " times, not " + times);
         long knownUntil = known.stream()
-                .filter(row -> row.position().shard() == ClusterQueries.shardOf(letter.physicalOffset()))
                 .mapToLong(row -> MessageId.parse(row.message().id()).physicalOffset())
                 .reduce(letter.physicalOffset(), Math::max);
         return send(consumer, Redrive.fields(consumer, id, letter, knownUntil), letter);

@@ -8,12 +8,14 @@ import io.trijet.entrance.http.MessageRow.Position;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.name.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /// Finds messages in this node's replicas by id, by key or by store time.
 ///
@@ -48,9 +50,17 @@ final class MessageLookup {
                 "specify the topic too: only ids that contain a position (offsetMsgId) work without it"));
         var key = id.or(() -> query.first("key").map(String::strip).filter(text -> !text.isEmpty()));
         if (key.isEmpty()) return page(listed(request, topic), MessageLookup::listed);
-        var rows = withKey(topic, key.get(), failures::add);
-        if (rows.isEmpty() && !failures.isEmpty()) throw failures.getFirst();
+        var rows = withKey(topic, key.get(), _ -> true, failures::add);
+        if (!failures.isEmpty() && !identifies(id, topic, rows)) throw failures.getFirst();
         return page(rows);
+    }
+
+    /// True if the message with this unique key was found, so that other shards do not matter. The retries of a
+    /// message share its unique key.
+    private static boolean identifies(Optional<String> id, String topic, List<MessageRow> rows) {
+        return id.isPresent()
+                && !Names.isRetryTopic(topic)
+                && rows.stream().anyMatch(row -> row.message().uniqueKey().equals(id));
     }
 
     private TopicReader.Page listed(ServerRequest request, String topic) {
@@ -90,12 +100,15 @@ final class MessageLookup {
         }
     }
 
-    /// The messages of a topic that have this key, or this unique key, the newest first. Skips shards that fail.
-    List<MessageRow> withKey(String topic, String key) {
-        return withKey(topic, key, _ -> {});
+    /// Returns the messages of a topic that have this key or unique key, newest first. Throws a `Problem` if one of the
+    /// searched shards fails.
+    List<MessageRow> withKey(String topic, String key, IntPredicate isSearched) {
+        return withKey(topic, key, isSearched, problem -> {
+            throw problem;
+        });
     }
 
-    private List<MessageRow> withKey(String topic, String key, Consumer<Problem> whenUnknown) {
+    private List<MessageRow> withKey(String topic, String key, IntPredicate isSearched, Consumer<Problem> whenUnknown) {
         var fields = Fields.of(
                 "topic",
                 topic,
@@ -110,6 +123,7 @@ final class MessageLookup {
         var shards = node.requiredView().shards();
         var rows = new ArrayList<MessageRow>();
         for (int number = 0; number < shards.size(); number++) {
+            if (!isSearched.test(number)) continue;
             // One shard at a time, because each may respond with megabytes.
             var shard = shards.get(number).name();
             for (var message : cluster.messages(shard, RequestCode.QUERY_MESSAGE, fields, whenUnknown))

@@ -45,9 +45,11 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
             return MessageDelivery.trace(
                     consumers.one(group),
                     message,
-                    (topic, key) -> lookup.withKey(topic, key).stream()
+                    (topic, key) -> lookup.withKey(topic, key, _ -> true).stream()
                             .map(MessageRow::message)
                             .toList());
+        } catch (Problem _) {
+            return MessageDelivery.of(group, OptionalLong.empty(), message);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return MessageDelivery.of(group, OptionalLong.empty(), message);
