@@ -285,7 +285,8 @@ public final class CommitLog implements Log {
     // ---- failure
 
     /// Called first in every change.
-    private void rejectAfterFailure() throws IOException {
+    /// Throws if a write or an fsync has failed, including those of `close`.
+    public void rejectAfterFailure() throws IOException {
         assert context.lane().isCurrent() : "modified outside of its lane";
         if (failure != null)
             throw new IOException(
@@ -536,6 +537,7 @@ public final class CommitLog implements Log {
             mark.close();
             segments.close();
         } catch (IOException e) {
+            if (failure == null) failure = e;
             LOG.error("closing the log failed, the next start recovers it why={}", e.toString());
         }
         tail.close();

@@ -145,15 +145,15 @@ final class LogTail implements AutoCloseable {
                 at += bytes;
                 if (at == segment.end()) files.history().sealed(segment.start());
             }
+            batch.wrote();
+            measuredEnd = 0;
+            files.reads().writtenEnd(end);
+            context.meter().add(StorageMetric.WRITTEN_BYTES, end - start);
+            preallocator.follow(end, end - start);
         } catch (IOException e) {
             failed.accept(e);
             throw e;
         }
-        batch.wrote();
-        measuredEnd = 0;
-        files.reads().writtenEnd(end);
-        context.meter().add(StorageMetric.WRITTEN_BYTES, end - start);
-        preallocator.follow(end, end - start);
     }
 
     private Segment segmentAt(long position) throws IOException {

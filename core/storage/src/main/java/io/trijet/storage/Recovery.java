@@ -61,6 +61,9 @@ final class Recovery {
         boolean mayRepair =
                 policy == DamagePolicy.REPAIR && notes.unrepairable().isEmpty();
         var corruptRanges = damage.isPresent() && mayRepair ? findCorruptRanges() : List.<CorruptRange>of();
+        // The search for ranges also finds none if the log has become readable again.
+        if (damage.isPresent() && corruptRanges.isEmpty())
+            damage = scanForDamage(damage.get().good());
         if (damage.isEmpty()) notes.clearSuspect();
         else if (corruptRanges.isEmpty()) giveUpFrom(damage.get(), policy);
         history.cutTo(mark.point().position(), files().segmentStart(mark.point().position()));
@@ -83,6 +86,7 @@ final class Recovery {
         try {
             history.save();
         } catch (IOException e) {
+            if (new RestartPoint(context, history, mark).hasRoomForHistory()) throw e;
             LOG.error("cannot store the log's history mark={} why={}", mark.point(), e.toString());
         }
         if (!end.equals(mark.point()) && mark.canMove()) mark.setDurably(end);

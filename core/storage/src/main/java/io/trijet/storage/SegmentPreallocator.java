@@ -70,13 +70,14 @@ final class SegmentPreallocator {
     }
 
     /// The log was written up to `writtenEnd`, the last `bytes` of it just now: fills a share of the space
-    /// ahead.
-    void follow(long writtenEnd, long bytes) {
+    /// ahead. Throws only if the fsync of the directory fails.
+    void follow(long writtenEnd, long bytes) throws IOException {
         frontier = Math.max(frontier, writtenEnd);
         if (fsyncedBytes >= context.tuned(LARGE_FSYNC_BYTES)) return;
         long missing = writtenEnd + aheadBytes - frontier;
         if (missing <= 0 || (missing < minChunkBytes && missing < aheadBytes)) return;
         if (context.clock().nanos() < retryAtNanos) return;
+        if (segments.at(frontier).isEmpty() && !createSegment()) return;
         long share = Math.max(2 * bytes, minChunkBytes);
         try {
             var segment = fill(Math.min(Math.min(missing, share), context.tuned(MAX_CHUNK_BYTES)));
@@ -95,10 +96,9 @@ final class SegmentPreallocator {
         }));
     }
 
-    /// Fills at most so much of the segment at the frontier and creates the segment if needed.
+    /// Fills at most so much of the segment at the frontier.
     private Segment fill(long bytes) throws IOException {
-        var found = segments.at(frontier);
-        var segment = found.isPresent() ? found.get() : create();
+        var segment = segments.at(frontier).orElseThrow();
         long room = Math.min(bytes, segment.end() - frontier);
         segment.write(frontier, ZEROS.asSlice(0, room));
         frontier += room;
@@ -106,9 +106,18 @@ final class SegmentPreallocator {
         return segment;
     }
 
-    private Segment create() throws IOException {
+    /// Returns false if the file cannot be created now.
+    private boolean createSegment() throws IOException {
         context.meter().add(StorageMetric.SEGMENTS_CREATED, 1);
-        return segments.create(segments.startOf(frontier));
+        long start = segments.startOf(frontier);
+        try {
+            segments.createFile(start);
+        } catch (IOException e) {
+            failedToFill(e);
+            return false;
+        }
+        segments.addCreated(start);
+        return true;
     }
 
     private void failedToFill(IOException why) {

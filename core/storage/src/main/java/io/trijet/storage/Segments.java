@@ -61,9 +61,19 @@ final class Segments {
 
     /// Creates the next file, filled with zeros. Its name is durable on return, its size after its first fsync.
     Segment create(long start) throws IOException {
+        createFile(start);
+        return addCreated(start);
+    }
+
+    /// The first step of `create`, which may be repeated after a failure.
+    void createFile(long start) throws IOException {
         // A file of this name is left from a failed attempt and was never part of the log.
         disk.delete(Segment.name(start));
         disk.create(Segment.name(start), segmentBytes).close();
+    }
+
+    /// The second step of `create`. It is an fsync, so a failure must stop the log.
+    Segment addCreated(long start) throws IOException {
         disk.fsyncNames();
         return add(new Segment(start, segmentBytes, this::openFile, start));
     }

@@ -49,6 +49,28 @@ final class SegmentFaultsTest {
     }
 
     @Test
+    void a_failed_fsync_of_the_directory_during_preallocation_stops_the_log() throws IOException {
+        var log = fixture.format();
+        fixture.appendAll(log, 1, 0, 1);
+        fixture.persist(log);
+        fixture.root().faults().failFsyncs(name -> name.endsWith("log/"), 1);
+
+        fixture.on(() -> {
+            int room = (int) (LogFixture.SEGMENT_BYTES - log.end());
+            int half = LogFixture.SEGMENT_BYTES / 2;
+            assertThatThrownBy(() -> {
+                        for (int bytes : new int[] {room - half, half})
+                            LogFixture.append(log, 1, "x".repeat(bytes - RecordLayout.HEADER_BYTES));
+                        log.persist();
+                    })
+                    .hasMessageContaining("Input/output error");
+        });
+        fixture.settle();
+
+        assertThat(fixture.failures).hasSize(1);
+    }
+
+    @Test
     void the_fsync_of_a_segment_that_cannot_be_opened_fails() {
         var segment =
                 new Segment(0, LogFixture.SEGMENT_BYTES, _ -> fixture.segments().open("missing"), 0);
@@ -59,7 +81,7 @@ final class SegmentFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void a_read_error_at_startup_that_does_not_recur_loses_nothing(int failedReads) throws IOException {
         var last = filled().lastPoint();
         fixture.kill();

@@ -134,6 +134,7 @@ final class BlockingLog implements AutoCloseable {
     public void close() throws IOException {
         thread.call(() -> {
             log.close();
+            log.rejectAfterFailure();
             return true;
         });
     }

@@ -271,10 +271,9 @@ class BackupFaultsTest {
                 .hasMessageContaining("the backup lacks file group-0/state");
     }
 
-    /// A segment whose preallocation has failed is created anew, so not every failure ends the restore.
     @Test
     @Tag("long")
-    void a_restore_with_a_failed_fsync_fails_or_survives_a_power_cut() throws Exception {
+    void a_restore_fails_if_any_fsync_fails() throws Exception {
         var scene = new Scene(1);
         scene.backUp();
         for (int failing = 1; ; failing++) {
@@ -290,16 +289,7 @@ class BackupFaultsTest {
                 assertThat(failing).isGreaterThan(5);
                 return;
             }
-            if (thrown != null) {
-                assertThat(thrown).as("fsync %d", failing).hasStackTraceContaining("Input/output error");
-                continue;
-            }
-            node.start();
-            var report = LogInspection.verify(DataDirectory.shard(node.disk(), 0), CLUSTER.segmentBytes());
-            assertThat(report.damage()).isEmpty();
-            assertThat(report.end().position())
-                    .as("fsync %d", failing)
-                    .isEqualTo(scene.cluster.end().position());
+            assertThat(thrown).as("fsync %d", failing).hasStackTraceContaining("Input/output error");
         }
     }
 }
