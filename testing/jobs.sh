@@ -111,6 +111,8 @@ counts() {
       count[$name]=${BASH_REMATCH[1]}
     done
     echo $((count[tests] - count[skipped] - count[failures] - count[errors])) $((count[failures] + count[errors])) "${count[skipped]}"
+  elif [ -d "$1" ]; then
+    echo 0 1 0 # JUnit ended before it wrote its report
   elif [[ $(tail -n 1 "$2") =~ ^([0-9]+)' passed, '([0-9]+)' failed'$ ]]; then
     echo "${BASH_REMATCH[1]} ${BASH_REMATCH[2]} 0"
   elif grep -q 'SKIPPED: ' "$2"; then

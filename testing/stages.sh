@@ -23,6 +23,7 @@ stage_lint() {
 
 stage_virtual() {
   in_part virtual 8 || return 0
+  [ -z "${reports_coverage:-}" ] || long_seeds
   unit_tests
   share web lab/web/test/run --sources
   share seeds briefly seeds 10
@@ -122,7 +123,7 @@ cluster_test() {
 junit() {
   local source=tests
   [ "$1" != integration ] || source=nodes
-  cd "$(place_of "$1")" || return
+  mkdir "$reports" && cd "$(place_of "$1")" || return
   # shellcheck disable=SC2086 # several options
   exec "$jdk/bin/java" -ea -XX:+UseSerialGC ${compiler_options-$short_lived} --enable-native-access=ALL-UNNAMED \
     --sun-misc-unsafe-memory-access=allow "-Dtrijet.build=$tested_build" "@$logs/$source.args" \

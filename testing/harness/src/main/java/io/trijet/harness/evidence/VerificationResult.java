@@ -9,6 +9,7 @@ import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.rounds.Polling;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,8 +53,12 @@ public record VerificationResult(
             throws IOException, InterruptedException {
         return accounts(plan, http).values().stream()
                 .flatMap(account -> account.shards().stream())
-                .filter(row -> !row.role().equals("none"))
+                .filter(VerificationResult::isReplica)
                 .toList();
+    }
+
+    private static boolean isReplica(ShardReport row) {
+        return !row.role().equals("none");
     }
 
     /// Of this topic and another one in the same logs.
@@ -124,14 +129,20 @@ public record VerificationResult(
         for (var brokerName : brokerNames) {
             long from = 0;
             long to = Long.MAX_VALUE;
-            for (var account : accounts.values()) {
-                var row = account.shard(brokerName);
-                from = Math.max(from, row.map(ShardReport::start).orElse(from));
-                to = Math.min(to, row.map(ShardReport::safeEnd).orElse(to));
+            var holders = new ArrayList<NodePlan>();
+            for (var account : accounts.entrySet()) {
+                var row = account.getValue()
+                        .shard(brokerName)
+                        .filter(VerificationResult::isReplica)
+                        .orElse(null);
+                if (row == null) continue;
+                holders.add(account.getKey());
+                from = Math.max(from, row.start());
+                to = Math.min(to, row.safeEnd());
             }
-            if (to <= from) continue;
+            if (holders.isEmpty() || to <= from) continue;
             var checksums = new HashSet<String>();
-            for (var node : accounts.keySet()) checksums.add(http.checksum(node, brokerName, from, to));
+            for (var node : holders) checksums.add(http.checksum(node, brokerName, from, to));
             if (checksums.size() != 1) return false;
         }
         return true;

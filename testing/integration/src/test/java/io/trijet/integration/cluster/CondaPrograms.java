@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// Installs the packages of a product from conda-forge into the user's cache, once for each set of versions.
 public record CondaPrograms(String product, List<String> packages) {
-    /// The directory with the programs. Skips the test, with the reason, where they cannot be installed.
+    /// The directory with the programs. Skips the test where there is no installer.
     public Path directory() throws IOException, InterruptedException {
         var cache = Files.createDirectories(UserCache.directory().resolve(product.toLowerCase(Locale.ROOT)));
         var prefix = cache.resolve(Integer.toHexString(packages.hashCode()));
@@ -42,7 +42,8 @@ public record CondaPrograms(String product, List<String> packages) {
         line.addAll(packages);
         var installed = ShortProcess.run(line, Duration.ofMinutes(5));
         if (!installed.isDone())
-            abort(missing + " could not be installed: " + installed.said().replaceAll("\\s+", " "));
+            throw new AssertionError(
+                    missing + " could not be installed: " + installed.said().replaceAll("\\s+", " "));
         Files.createFile(prefix.resolve("complete"));
     }
 

@@ -93,6 +93,7 @@ final class JobsTest {
             strings = {
                 "false",
                 "echo 3 passed, 1 failed",
+                "eval 'mkdir $reports'",
                 "bash -c 'echo 3 passed, 0 failed; exit 70'",
                 "bash -c 'kill -9 $$'",
                 "exec bash -c 'kill -9 $PPID'"
