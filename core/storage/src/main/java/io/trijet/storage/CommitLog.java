@@ -284,8 +284,7 @@ public final class CommitLog implements Log {
 
     // ---- failure
 
-    /// Called first in every change.
-    /// Throws if a write or an fsync has failed, including those of `close`.
+    /// Throws if a write or an fsync has failed, including those of `close`. Called first in every change.
     public void rejectAfterFailure() throws IOException {
         assert context.lane().isCurrent() : "modified outside of its lane";
         if (failure != null)

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,10 +215,15 @@ public final class ConsumeQueues extends RunIndex {
         if (at < position) return;
         next.settle();
         long before = forgotten.logStart();
-        for (var queue : forgotten.logBegins(start, topic -> starts.beginsBelow(topic, before))) {
+        Predicate<String> isKept = topic -> starts.beginsBelow(topic, before);
+        for (var queue : forgotten.logBegins(start, isKept)) {
             if (!isEmptyFrom(queue, before)) continue;
+            // Also for a queue that stays: members of earlier versions forget it here, and must have the same floor.
+            forgotten.raiseFloor(queue);
+            if (isKept.test(queue.key().topic())) continue;
+
             pending -= queue.pendingCount();
-            forgotten.forget(queue);
+            queues.remove(queue.key());
         }
     }
 

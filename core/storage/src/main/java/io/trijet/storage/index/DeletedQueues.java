@@ -114,23 +114,21 @@ final class DeletedQueues {
         all.remember(LOG_START, start);
         var deletions = all.values().stream()
                 .filter(one -> isDeletion(one.key()) && one.maxOffset() < before)
-                .filter(one -> !isKept.test(topicOf(one)) || one.maxOffset() < deletedAt(topicOf(one)))
                 .toList();
         if (deletions.isEmpty()) return List.of();
-        deletions.forEach(deletion -> all.remove(deletion.key()));
-        var topics = deletions.stream()
-                .map(DeletedQueues::topicOf)
-                .filter(isKept.negate())
-                .collect(Collectors.toSet());
+        for (var deletion : deletions) {
+            var topic = topicOf(deletion);
+            if (!isKept.test(topic) || deletion.maxOffset() < deletedAt(topic)) all.remove(deletion.key());
+        }
+        var topics = deletions.stream().map(DeletedQueues::topicOf).collect(Collectors.toSet());
         return all.values().stream()
                 .filter(one -> topics.contains(one.key().topic()))
                 .toList();
     }
 
-    void forget(ConsumeQueue queue) {
+    void raiseFloor(ConsumeQueue queue) {
         var floor = floorOf(queue.key());
         all.remember(floor, Math.max(value(floor), queue.maxOffset()));
-        all.remove(queue.key());
     }
 
     /// The log now ends at `end`. Returns the topics whose deletion was cut: they exist again.

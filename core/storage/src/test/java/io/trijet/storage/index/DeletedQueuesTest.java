@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,29 @@ final class DeletedQueuesTest {
         }
         assertThat(queues.allRanges()).hasSizeLessThanOrEqualTo(max + 200).hasSizeLessThan(1024 + 200);
         assertThat(failures).isEmpty();
+    }
+
+    /// Members of earlier versions treat both topics alike, and a new leader must not assign lower offsets than
+    /// they did.
+    @Test
+    void a_deleted_topic_raises_the_floors_at_the_same_record_whether_or_not_it_outlives_the_log() throws IOException {
+        var plain = open("group-0");
+        var kept = open("group-1");
+        kept.topicBegins("T", 0, next);
+        for (var queues : List.of(plain, kept)) {
+            send(queues, "T");
+            delete(queues, "T");
+            beginLogAt(queues, next);
+            beginLogAt(queues, next);
+        }
+
+        assertThat(floors(kept)).contains(1L).isEqualTo(floors(plain));
+    }
+
+    private static List<Long> floors(ConsumeQueues queues) {
+        return IntStream.range(0, 5_000)
+                .mapToObj(id -> queues.maxOffset(new QueueKey("unused", id)))
+                .toList();
     }
 
     @Test
