@@ -31,15 +31,15 @@ class PartialSearchTest extends ConsoleNode {
     }
 
     @Test
-    void a_search_by_key_fails_but_a_message_is_still_found_by_its_id() throws Exception {
+    void a_search_by_key_returns_the_matches_of_the_shards_that_respond() throws Exception {
         sendMessage("T", 0, KEYS, "small");
         sendMessage(SECOND_SHARD, "T", 0, KEYS, LARGE);
         await(() -> foundCount("topic=T&key=k") == 2);
 
         exhaustMemory();
 
-        assertThat(get("/v1/console/messages?topic=T&key=k").statusCode()).isEqualTo(503);
-        assertThat(get("/v1/console/messages?topic=T&id=k").statusCode()).isEqualTo(503);
+        assertThat(foundCount("topic=T&key=k")).isOne();
+
         assertThat(foundCount("topic=T&id=U1")).isOne();
     }
 

@@ -51,16 +51,9 @@ final class MessageLookup {
         var key = id.or(() -> query.first("key").map(String::strip).filter(text -> !text.isEmpty()));
         if (key.isEmpty()) return page(listed(request, topic), MessageLookup::listed);
         var rows = withKey(topic, key.get(), _ -> true, failures::add);
-        if (!failures.isEmpty() && !identifies(id, topic, rows)) throw failures.getFirst();
+        // Matches are returned while another shard is down, except retries: a missing one reads as a delivery.
+        if (!failures.isEmpty() && (rows.isEmpty() || Names.isRetryTopic(topic))) throw failures.getFirst();
         return page(rows);
-    }
-
-    /// True if the message with this unique key was found, so that other shards do not matter. The retries of a
-    /// message share its unique key.
-    private static boolean identifies(Optional<String> id, String topic, List<MessageRow> rows) {
-        return id.isPresent()
-                && !Names.isRetryTopic(topic)
-                && rows.stream().anyMatch(row -> row.message().uniqueKey().equals(id));
     }
 
     private TopicReader.Page listed(ServerRequest request, String topic) {
