@@ -145,6 +145,7 @@ public final class TopicRetention {
         if (sources.appender.leadsFrom() != leadsFrom) {
             leadsFrom = sources.appender.leadsFrom();
             loggedBegin = 0;
+            logged.clear();
             topicsVersion = -1;
             sizes.forget();
         }
@@ -152,7 +153,8 @@ public final class TopicRetention {
         boolean isReady = sources.appender.isOpen()
                 && sources.queues.position() >= leadsFrom
                 && sources.isCatalogKnown.getAsBoolean();
-        if (!isReady || sources.queues.position() >= loggedEnd) logged.clear();
+        // Records can be truncated only once the leadership ends; they outlast a failed transfer.
+        if (!sources.appender.isLeading() || sources.queues.position() >= loggedEnd) logged.clear();
         if (isReady) learn(sources.catalog.get());
         return isReady;
     }

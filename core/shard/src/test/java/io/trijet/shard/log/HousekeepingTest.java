@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.shard.ShardFixture;
+import io.trijet.shard.retention.TestReports;
+import io.trijet.storage.Retention;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/// Each condition for deleting a segment of the log, with all the others met.
+final class HousekeepingTest {
+    private static final int SEGMENT = ShardFixture.SEGMENT_BYTES;
+    private static final Duration BEYOND_RETENTION = Duration.ofHours(3);
+
+    private final ShardFixture shard;
+
+    HousekeepingTest() throws IOException {
+        shard = ShardFixture.single();
+        sealTwoSegments(shard);
+    }
+
+    private static void sealTwoSegments(ShardFixture leader) {
+        leader.send("logs", 2 * ShardFixture.MESSAGES_PER_SEGMENT + 1);
+    }
+
+    private long startAfter(Duration time) {
+        shard.age(time);
+        return shard.log.startPosition();
+    }
+
+    @Test
+    void only_expired_segments_are_deleted_and_the_queues_follow() {
+        shard.startHousekeeping();
+        assertThat(startAfter(Duration.ofMinutes(119))).isZero();
+        sealTwoSegments(shard);
+
+        assertThat(startAfter(Duration.ofMinutes(2))).isEqualTo(2 * SEGMENT);
+        assertThat(shard.minOffset("logs")).isEqualTo(6);
+        assertThat(shard.housekeeping.wantedStart()).isEqualTo(2 * SEGMENT);
+
+        long end = shard.log.end();
+        shard.runSeconds(3);
+        assertThat(shard.log.end()).as("the start is logged once").isEqualTo(end);
+    }
+
+    @Test
+    void nothing_is_deleted_while_a_feature_objects() {
+        shard.housekeeping.deleteOnlyIf(_ -> false);
+        shard.startHousekeeping();
+        assertThat(startAfter(BEYOND_RETENTION)).isZero();
+
+        shard.housekeeping.deleteOnlyIf(_ -> true);
+        assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
+    }
+
+    @Test
+    void nothing_is_deleted_until_it_is_known_which_topics_are_kept() {
+        shard.isCatalogKnown = false;
+        shard.startHousekeeping();
+        assertThat(startAfter(BEYOND_RETENTION)).isZero();
+
+        shard.isCatalogKnown = true;
+        assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
+    }
+
+    @Test
+    void a_longer_retention_that_arrives_during_the_decision_is_respected() throws IOException {
+        var pair = ShardFixture.pair();
+        var leader = pair.leader();
+        var longer = leader.context.config().settings().with(Retention.Limits.DEFAULT);
+        leader.housekeeping.deleteOnlyIf(_ -> {
+            leader.cluster.received(pair.follower().node.id(), TestReports.of(longer, ""));
+            return true;
+        });
+        sealTwoSegments(leader);
+        leader.startHousekeeping();
+        leader.age(BEYOND_RETENTION);
+
+        assertThat(leader.cluster.limits()).isEqualTo(Retention.Limits.DEFAULT);
+        assertThat(leader.log.startPosition()).isZero();
+    }
+
+    @Test
+    void a_follower_deletes_only_what_its_own_checkpoints_cover() throws IOException {
+        var pair = ShardFixture.pair();
+        var follower = pair.follower();
+        follower.checkpointer.pause();
+        sealTwoSegments(pair.leader());
+        pair.leader().startHousekeeping();
+        follower.startHousekeeping();
+        pair.leader().age(BEYOND_RETENTION);
+        assertThat(pair.leader().log.startPosition()).isEqualTo(2 * SEGMENT);
+        assertThat(follower.log.startPosition()).isZero();
+
+        follower.checkpointer.forget();
+        follower.runSeconds(4);
+        assertThat(follower.log.startPosition()).isEqualTo(2 * SEGMENT);
+    }
+
+    @Test
+    void the_start_in_a_checkpoint_applies_only_once_the_indexes_have_reached_the_checkpoint() {
+        shard.housekeeping.begin(shard.log.end() + 1, SEGMENT);
+        shard.startHousekeeping();
+        assertThat(startAfter(Duration.ZERO)).isZero();
+
+        shard.send("logs", 1);
+        assertThat(startAfter(Duration.ZERO)).isEqualTo(SEGMENT);
+    }
+
+    @Test
+    void nothing_is_deleted_while_the_state_is_awaited_from_a_leader() {
+        shard.on(shard.housekeeping::awaitState);
+        shard.startHousekeeping();
+        assertThat(startAfter(BEYOND_RETENTION)).isZero();
+
+        shard.on(shard.housekeeping::forgetCopies);
+        assertThat(startAfter(Duration.ZERO)).isEqualTo(2 * SEGMENT);
+    }
+
+    @Test
+    void a_tight_disk_costs_one_segment_until_that_one_is_gone() {
+        var disk = shard.node.disk();
+        shard.housekeeping.estimateReclaimable(_ -> disk.totalBytes() / 2);
+        shard.on(shard.housekeeping::awaitState);
+        disk.leave(disk.totalBytes() / 10);
+        shard.startHousekeeping();
+        assertThat(startAfter(Duration.ZERO)).isZero();
+
+        disk.leaveAll();
+        shard.on(shard.housekeeping::forgetCopies);
+        assertThat(startAfter(Duration.ZERO)).isEqualTo(SEGMENT);
+    }
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.Attributes;
+import io.trijet.shard.ShardFixture;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Which messages `TopicRetention` lets expire, beside a log that is kept for two hours.
+final class TopicExpiryTest {
+    private final ShardFixture shard;
+
+    TopicExpiryTest() throws IOException {
+        shard = ShardFixture.single();
+        shard.startHousekeeping();
+    }
+
+    /// Lets retention delete every segment that was written so far.
+    private void replaceLog() {
+        long end = shard.log.end();
+        shard.send("logs", ShardFixture.MESSAGES_PER_SEGMENT + 1);
+        shard.age(Duration.ofHours(3));
+        assertThat(shard.log.startPosition()).isGreaterThanOrEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "1, 1", "3, 8", "6, 5", "7, 0"})
+    void exactly_the_old_messages_expire(int oldCount, int freshCount) {
+        shard.retainHours("short", 1);
+        shard.send("short", oldCount);
+        shard.age(Duration.ofMinutes(59));
+        shard.send("short", freshCount);
+        assertThat(shard.minOffset("short")).isZero();
+
+        shard.age(Duration.ofMinutes(2));
+        assertThat(shard.minOffset("short")).isEqualTo(oldCount);
+    }
+
+    @Test
+    void nothing_expires_by_a_catalog_that_may_be_stale() {
+        shard.retainHours("short", 1);
+        shard.send("short", 2);
+        shard.knowsSettings = false;
+        shard.age(Duration.ofMinutes(61));
+        assertThat(shard.minOffset("short")).isZero();
+
+        shard.knowsSettings = true;
+        shard.runSeconds(2);
+        assertThat(shard.minOffset("short")).isEqualTo(2);
+    }
+
+    @Test
+    void a_retention_that_was_removed_expires_nothing() {
+        shard.retainHours("short", 1);
+        shard.send("short", 2);
+        shard.putTopic("short", Map.of());
+        shard.age(Duration.ofMinutes(61));
+
+        assertThat(shard.minOffset("short")).isZero();
+    }
+
+    @Test
+    void a_longer_retention_outlasts_the_log_and_expired_messages_do_not_return() {
+        shard.retainHours("audit", 1);
+        shard.send("audit", 1);
+        shard.age(Duration.ofMinutes(61));
+        shard.retainHours("audit", 7);
+        shard.send("audit", 2);
+        replaceLog();
+        replaceLog();
+        assertThat(shard.minOffset("audit")).isOne();
+
+        shard.age(Duration.ofHours(1));
+        assertThat(shard.minOffset("audit")).isEqualTo(3);
+    }
+
+    @Test
+    void kept_messages_stay_for_their_time_when_it_is_no_longer_above_that_of_the_log() {
+        shard.retainHours("audit", 720);
+        shard.send("audit", 7);
+        shard.on(() ->
+                assertThat(shard.topics.logBegins(ShardFixture.SEGMENT_BYTES)).isTrue());
+        shard.retainHours("audit", 1);
+        shard.on(() -> assertThat(shard.topics.logBegins(2 * ShardFixture.SEGMENT_BYTES))
+                .isTrue());
+        shard.runSeconds(1);
+
+        assertThat(shard.indexes.queues().topicStart("audit")).isZero();
+    }
+
+    @Test
+    void kept_messages_are_not_deleted_at_once_when_only_a_size_limit_remains() {
+        shard.retainHours("audit", 720);
+        shard.send("audit", 2);
+        replaceLog();
+        shard.putTopic("audit", Map.of(Attributes.RESERVE_SIZE, "1GiB"));
+        replaceLog();
+        assertThat(shard.minOffset("audit")).isZero();
+
+        replaceLog();
+        assertThat(shard.minOffset("audit")).isEqualTo(2);
+    }
+}
