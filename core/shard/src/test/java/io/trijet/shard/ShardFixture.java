@@ -237,6 +237,7 @@ public final class ShardFixture {
                         log,
                         queues,
                         new StoreTimes(queues, log, archive::newestMillis),
+                        archive,
                         appender,
                         () -> machine.state().catalog(),
                         () -> isCatalogKnown,

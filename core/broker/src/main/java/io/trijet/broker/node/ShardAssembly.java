@@ -283,6 +283,7 @@ final class ShardAssembly {
                         stored.log(),
                         stored.indexes().queues(),
                         services.storage().times(),
+                        stored.archive(),
                         appender,
                         services.state().catalog(),
                         () -> context.isFirst() || cluster.catalog().isKnown(),

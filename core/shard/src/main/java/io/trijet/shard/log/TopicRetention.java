@@ -15,6 +15,7 @@ import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.TopicStarts;
+import io.trijet.storage.kept.KeptArchive;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +62,7 @@ public final class TopicRetention {
             Log log,
             ConsumeQueues queues,
             StoreTimes times,
+            KeptArchive archive,
             Appender appender,
             Supplier<? extends Catalog> catalog,
             BooleanSupplier isCatalogKnown,
@@ -232,9 +235,10 @@ public final class TopicRetention {
             return;
         }
         try {
-            long end = 0;
+            long end = begin(topic);
             for (var queue : QueueKey.ofTopic(sources.queues.ranges(), topic).keySet())
                 end = Math.max(end, endOfOld(queue, keepMillis));
+            end = pastExpiredFile(end, keepMillis);
             if (end > begin(topic)) found.put(topic, end);
         } catch (CorruptRecordException e) {
             logger.warn(
@@ -245,6 +249,13 @@ public final class TopicRetention {
         } catch (IOException e) {
             throw new UncheckedIOException("retention of topic " + topic, e);
         }
+    }
+
+    /// Moves a start inside of an expired archived file to that file's end. The file is dropped only once all of its
+    /// topics start behind it, and an idle topic has no later message that would move its start there.
+    private long pastExpiredFile(long start, long keepMillis) {
+        boolean isExpired = isOld(sources.archive.newestMillis(start - 1), keepMillis);
+        return isExpired ? sources.archive.endOfFileAt(start - 1) : start;
     }
 
     /// Where the queue's last message ends that is too old; 0 if there is none. All before it are at least as old.
@@ -269,7 +280,10 @@ public final class TopicRetention {
     }
 
     private boolean isOld(QueueKey queue, long queueOffset, long keepMillis) throws IOException {
-        var stored = sources.times.at(queue, queueOffset);
+        return isOld(sources.times.at(queue, queueOffset), keepMillis);
+    }
+
+    private boolean isOld(OptionalLong stored, long keepMillis) {
         return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
     }
 

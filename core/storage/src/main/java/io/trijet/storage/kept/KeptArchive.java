@@ -196,6 +196,11 @@ public final class KeptArchive implements ArchivedRecords {
                 .orElse(OptionalLong.empty());
     }
 
+    /// Where the archived file ends that has `position`. `newestMillis` is the same up to there, and must be present.
+    public long endOfFileAt(long position) {
+        return kept.fileAt(position).orElseThrow().to();
+    }
+
     // ---- archiving
 
     /// The oldest file that is here whole, if the whole ones take more than `maxBytes`. The last one is still being
