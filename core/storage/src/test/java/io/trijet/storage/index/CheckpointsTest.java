@@ -234,4 +234,32 @@ final class CheckpointsTest {
                 .containsOnly(10);
         assertThat(directory().names()).hasSize(2);
     }
+
+    @Test
+    void a_cut_spares_a_checkpoint_at_its_position_and_those_above_no_longer_release_the_log() throws IOException {
+        var checkpoints = open();
+        save(checkpoints, 10);
+        checkpoints.truncateAfter(10);
+        settle();
+        checkpoints.truncateAfter(10);
+        assertIsAt(checkpoints, 10);
+
+        var name = directory().names().getFirst();
+        checkpoints.truncateAfter(9);
+        assertThat(checkpoints.durablePosition()).isZero();
+        assertThat(directory().durableBytes(name)).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_is_on_the_medium_when_it_has_replaced_the_checkpoints() throws IOException {
+        var checkpoints = open();
+        save(checkpoints, 10);
+        settle();
+        var old = directory().names().getFirst();
+        checkpoints.replaceAll(5, MemorySegment.ofArray(new byte[1005]).fill((byte) 5));
+
+        var name = directory().names().getFirst();
+        assertThat(directory().durableBytes(name)).isEqualTo(directory().bytes(name));
+        assertThat(directory().durableBytes(old)).isEmpty();
+    }
 }

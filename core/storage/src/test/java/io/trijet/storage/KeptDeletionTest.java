@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage;
+
+import static io.trijet.storage.KeptFixture.QUEUES;
+import static io.trijet.storage.LogFixture.SEGMENT_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.storage.index.TopicStarts;
+import io.trijet.world.SimulatedDisk;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Conditions for deleting a kept file, or the log behind one.
+final class KeptDeletionTest {
+    private final KeptFixture test = written();
+
+    KeptDeletionTest() throws IOException {}
+
+    /// All of its kept messages fit into one file.
+    private static KeptFixture written() throws IOException {
+        var replica = new KeptFixture(1, 16L * SEGMENT_BYTES);
+        replica.write(140);
+        return replica;
+    }
+
+    private static SimulatedDisk files(KeptFixture replica) {
+        return replica.fixture.shard().directory("kept");
+    }
+
+    private void restart() throws IOException {
+        test.fixture.kill();
+        test.open();
+    }
+
+    @ParameterizedTest(name = "segments {0} to {1}")
+    @CsvSource({"0, 1", "1, 2", "2, 4"})
+    void a_file_stays_as_long_as_any_part_is_needed_that_a_younger_one_does_not_replace(int from, int to)
+            throws IOException {
+        var other = written();
+        other.fixture.on(() -> other.queues.topicBegins("audit", (long) from * SEGMENT_BYTES, other.queues.position()));
+        other.deleteSegments(from);
+        other.deleteSegments(to);
+        long offset = test.queues.get(QUEUES.getFirst(), 0, 100).stream()
+                .filter(entry -> entry.record() < SEGMENT_BYTES)
+                .count();
+        long start = test.queues.get(QUEUES.getFirst(), offset).orElseThrow().record();
+        test.deleteSegments(4);
+        var younger = files(test).names().getFirst().replaceFirst(".$", "9");
+        files(test).replace(younger, files(other).read(files(other).names().getLast()));
+        restart();
+        test.assertKeptFrom(0);
+
+        test.fixture.on(() -> {
+            test.queues.topicBegins("audit", start, test.queues.position());
+            test.kept.deleteBelow(test.queues.topicStarts());
+        });
+        restart();
+        test.fixture.on(() -> test.queues.topicBegins("audit", start, test.queues.position()));
+        test.assertKeptFrom(4 * (int) offset);
+    }
+
+    @Test
+    void a_file_whose_tables_are_damaged_is_not_deleted_at_startup() throws IOException {
+        test.deleteSegments(2);
+        var name = files(test).names().getFirst();
+        var content = new String(files(test).bytes(name), StandardCharsets.ISO_8859_1);
+        files(test).rot(name, content.indexOf("audit"), 1);
+        files(test).rot(name, content.lastIndexOf("audit"), 1);
+
+        assertThatThrownBy(this::restart).hasMessageContaining(name + " is damaged");
+        assertThat(files(test).names()).contains(name);
+    }
+
+    @Test
+    void the_log_stays_however_often_retention_asks_during_the_copy() throws IOException {
+        var finished = new ArrayList<String>();
+        test.fixture.on(() -> {
+            assertThat(test.keeper.isKeptBelow(SEGMENT_BYTES, () -> finished.add("first")))
+                    .isFalse();
+            assertThat(test.keeper.isKeptBelow(SEGMENT_BYTES, () -> finished.add("second")))
+                    .isFalse();
+        });
+        test.fixture.settle();
+
+        assertThat(finished).containsExactly("first");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false"})
+    void a_copy_of_a_log_that_was_replaced_meanwhile_is_discarded(boolean awaitsState, boolean isRenamed)
+            throws IOException {
+        test.fixture.on(() -> test.keeper.isKeptBelow(SEGMENT_BYTES, () -> test.delete(SEGMENT_BYTES)));
+        var draft = files(test).names();
+        if (isRenamed)
+            assertThat(test.fixture.world.runUntil(() -> !files(test).names().equals(draft), 1_000_000_000))
+                    .isTrue();
+        test.fixture.on(awaitsState ? test.keeper::awaitState : test.keeper::forget);
+        test.fixture.settle();
+
+        assertThat(test.log.startPosition()).isZero();
+        assertThat(files(test).names()).isSubsetOf(draft);
+        assertThat(test.fixture.failures).isEmpty();
+    }
+
+    @Test
+    void queues_that_have_not_read_where_the_log_starts_do_not_decide_what_is_kept() throws IOException {
+        test.deleteSegments(2);
+        test.fixture.on(() -> {
+            test.delete(3L * SEGMENT_BYTES);
+            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
+            test.keeper.deleteUnserved();
+            assertThat(test.keeper.isSharedBelow(4L * SEGMENT_BYTES, true)).isFalse();
+        });
+
+        assertThat(files(test).names()).hasSize(1);
+    }
+
+    @Test
+    void a_copy_for_a_new_replica_covers_only_its_range_and_its_topics() throws IOException {
+        assertSharedAfterCopying(SEGMENT_BYTES);
+        assertSharedAfterCopying(2L * SEGMENT_BYTES);
+
+        test.fixture.on(() -> test.queues.topicBegins("logs", 0, test.queues.position()));
+        assertSharedAfterCopying(2L * SEGMENT_BYTES);
+    }
+
+    @Test
+    void nothing_is_shared_beyond_what_is_indexed() throws IOException {
+        test.fixture.on(() -> {
+            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, test.queues.position());
+
+            assertThat(test.keeper.isSharedBelow(test.queues.position(), true)).isTrue();
+            assertThat(test.keeper.isSharedBelow(test.queues.position() + 1, true))
+                    .isFalse();
+        });
+    }
+
+    private void assertSharedAfterCopying(long position) throws IOException {
+        test.fixture.on(
+                () -> assertThat(test.keeper.isSharedBelow(position, true)).isFalse());
+        test.fixture.settle();
+        test.fixture.on(
+                () -> assertThat(test.keeper.isSharedBelow(position, true)).isTrue());
+    }
+}
