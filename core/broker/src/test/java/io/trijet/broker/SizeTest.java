@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Cost of frequent work, which is the same however much a cluster holds.
@@ -122,6 +123,7 @@ class SizeTest {
             }));
 
     @Test
+    @Tag("long")
     void what_happens_all_the_time_costs_the_same_in_a_large_cluster() {
         var small = new Filled(FEW);
         var large = new Filled(MANY);

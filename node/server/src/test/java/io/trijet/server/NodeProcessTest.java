@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class NodeProcessTest {
     }
 
     @Test
+    @Tag("long")
     void a_ready_node_has_shaken_hands_before_its_first_tls_client() throws Exception {
         ready();
 
@@ -107,6 +109,7 @@ class NodeProcessTest {
     }
 
     @Test
+    @Tag("long")
     void the_first_grpc_call_does_not_have_to_load_its_classes_on_the_event_loop() throws Exception {
         settings.add("-Dgrpc-listen=127.0.0.1:" + FreePort.next());
 

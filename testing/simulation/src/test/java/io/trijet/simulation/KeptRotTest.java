@@ -9,6 +9,7 @@ import io.trijet.world.World;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,6 +40,7 @@ final class KeptRotTest {
 
     @ParameterizedTest
     @CsvSource({"RAFT, true", "SYNC, false"})
+    @Tag("long")
     void all_damage_is_repaired_and_no_message_is_lost(ReplicationMode mode, boolean isEverywhere) {
         var options = options(mode);
         var seeds = LongStream.iterate(1, seed -> seed + 1)

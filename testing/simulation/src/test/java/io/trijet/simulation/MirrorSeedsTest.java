@@ -29,6 +29,7 @@ final class MirrorSeedsTest {
     }
 
     @Test
+    @Tag("long")
     void the_same_seed_is_the_same_run() {
         var brief = OPTIONS.withFaultNanos(3 * RunPlan.SECOND);
         assertThat(SimulationRun.of(5, brief).traceHash())

@@ -125,6 +125,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void consumers_read_on_from_the_archive_whoever_leads_and_new_replicas_do_too() {
         archive(5);
         assertAllIsRead();
@@ -197,6 +198,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void a_cluster_that_is_formed_anew_with_the_same_id_deletes_nothing_of_the_old_one() {
         archive(4);
         var anew = ConsumerWorld.of(ReplicationMode.RAFT, NODES);

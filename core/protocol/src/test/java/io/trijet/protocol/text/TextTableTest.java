@@ -4,6 +4,7 @@ package io.trijet.protocol.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class TextTableTest {
@@ -51,6 +52,7 @@ final class TextTableTest {
 
     /// Not within a day, were each cell compared with all others.
     @Test
+    @Tag("long")
     void a_table_of_a_million_rows_can_be_had() {
         var table = new TextTable("TOPIC", "QUEUES");
         for (int i = 0; i < 1_000_000; i++) table.row("topic-" + i, i);
