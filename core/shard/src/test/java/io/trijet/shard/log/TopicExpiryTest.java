@@ -29,6 +29,10 @@ final class TopicExpiryTest {
         assertThat(shard.log.startPosition()).isGreaterThanOrEqualTo(end);
     }
 
+    private long keptBytes() {
+        return shard.housekeeping.storedBytes() - (shard.log.end() - shard.log.startPosition());
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 2", "1, 1", "3, 8", "6, 5", "7, 0"})
     void exactly_the_old_messages_expire(int oldCount, int freshCount) {
@@ -78,6 +82,17 @@ final class TopicExpiryTest {
 
         shard.age(Duration.ofHours(1));
         assertThat(shard.minOffset("audit")).isEqualTo(3);
+    }
+
+    @Test
+    void the_last_kept_file_of_an_idle_topic_is_deleted_once_it_has_expired() {
+        shard.retainHours("audit", 7);
+        shard.send("audit", 1);
+        replaceLog();
+        assertThat(keptBytes()).isPositive();
+
+        shard.age(Duration.ofHours(5));
+        assertThat(keptBytes()).isZero();
     }
 
     @Test

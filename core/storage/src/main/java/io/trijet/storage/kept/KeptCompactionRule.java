@@ -22,6 +22,10 @@ final class KeptCompactionRule {
         private boolean isWasteful() {
             return servedBytes < dataBytes / 2;
         }
+
+        private boolean isExpired() {
+            return servedBytes == 0 && dataBytes > 0;
+        }
     }
 
     /// Files from the number `first` on, up to before `end`.
@@ -35,7 +39,8 @@ final class KeptCompactionRule {
 
     private KeptCompactionRule() {}
 
-    /// `maxBytes` is the size of a full file. The last file is left alone if it has keys: it is being continued.
+    /// `maxBytes` is the size of a full file. The last file is being continued, so it is left alone if it has keys and
+    /// any of its messages is served.
     static Range find(List<Load> files, long maxBytes, Tuning tuning) {
         int neighbours = tuning.get(NEIGHBOURS);
         for (int i = 0; i < files.size(); i++) if (!files.get(i).isInOrder) return new Range(i, i + 1);
@@ -45,6 +50,8 @@ final class KeptCompactionRule {
             small = files.get(i).dataBytes < maxBytes / neighbours ? small + 1 : 0;
             if (small == neighbours) return new Range(i + 1 - neighbours, i + 1);
         }
-        return Range.NOTHING;
+        return !files.isEmpty() && files.getLast().isExpired()
+                ? new Range(files.size() - 1, files.size())
+                : Range.NOTHING;
     }
 }

@@ -23,10 +23,16 @@ final class KeptCompactionRuleTest {
                 .isTrue();
         assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 399, true), FULL), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, true)), MAX, Tuning.STANDARD)
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 1, true)), MAX, Tuning.STANDARD)
                         .isEmpty())
                 .as("the last one is left alone")
                 .isTrue();
+    }
+
+    @Test
+    void the_last_file_is_dropped_once_nothing_of_it_is_served() {
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, true)), MAX, Tuning.STANDARD))
+                .isEqualTo(new Range(1, 2));
     }
 
     @Test
