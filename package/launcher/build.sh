@@ -208,7 +208,11 @@ write_arguments() {
       lab) options=(-Xmx1g $quick "\"-Dtrijet.node.arguments=$home/lab-node.args\"" "\"-Dtrijet.harness.arguments=$home/harness.args\"") ;;
       harness) options=("\"-Dtrijet.node.arguments=$home/server.args\"" "\"-Dtrijet.checkout=$root\"") ;;
       fuzz) options=(-XX:TieredStopAtLevel=1) ;;
-      simulation) options=(-XX:NewSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dslf4j.internal.verbosity=ERROR) ;;
+      simulation)
+        # Seeds spread their time over thousands of methods. With less inlining, compiling those takes half as long.
+        options=(-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:NewSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off:stderr)
+        options+=(-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dslf4j.internal.verbosity=ERROR)
+        ;;
       *) options=() ;;
     esac
     # To name a cache that is missing would turn off the JDK's own. One that does not fit (another JDK, another

@@ -18,8 +18,8 @@ final class ReadBuffers {
     private final int maxKeptBytes;
 
     ReadBuffers(Tuning tuning) {
-        maxKeptBytes = tuning.get(MAX_KEPT_BYTES);
         stepBytes = tuning.get(STEP_BYTES);
+        maxKeptBytes = Math.max(stepBytes, tuning.get(MAX_KEPT_BYTES));
     }
 
     /// A buffer of at least so many bytes, not cleared. Must be given back once.
