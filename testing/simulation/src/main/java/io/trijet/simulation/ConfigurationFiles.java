@@ -61,7 +61,7 @@ final class ConfigurationFiles implements SettingsReader {
 
     /// The settings of a process that starts on this machine now.
     LiveSettings read(NodeId node) {
-        var drawn = new DrawnSettings(sizes, node);
+        var drawn = new DrawnSettings(sizes, node, plan.faults());
         // The checks of a forced recovery look for messages in the truncated tails.
         var storage = drawn.storage(storage(), plan.faults().contains(Fault.LOST_MAJORITY));
         var common = drawn.settings(common(storage)).with(zones.settingsOf(node));

@@ -9,11 +9,15 @@ import io.trijet.shard.config.NodeConfig.Settings;
 import io.trijet.storage.DivergedLimits;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.IndexConfig;
+import java.util.Set;
 
 /// Replaces the sizes and limits in one machine's configuration with those that the seed draws.
-record DrawnSettings(DrawnSizes sizes, NodeId machine) {
+record DrawnSettings(DrawnSizes sizes, NodeId machine, Set<Fault> faults) {
     /// Every simulated request fits into so many bytes.
     private static final int REQUEST_BYTES = 32 << 10;
+
+    /// Version 5 consumers stay with any node, which must forward all of their long polls at once, or some starve.
+    private static final int GRPC_POLL_COUNT = 48;
 
     /// With `keepsDiverged`, no truncated tail is deleted early.
     StorageConfig storage(StorageConfig usual, boolean keepsDiverged) {
@@ -88,10 +92,10 @@ record DrawnSettings(DrawnSizes sizes, NodeId machine) {
                     MAX_WAITING_PULLS,
                     MAX_WAITING_PULLS_PER_CONNECTION,
                     MAX_PENDING_TRANSACTIONS,
-                    MAX_FORWARDED,
                     MAX_PARKED,
                     MAX_PARKED_BYTES,
                     MAX_KEY_VALUES -> sizes.limit(machine, limit.key(), 1, usual);
+            case MAX_FORWARDED -> sizes.limit(machine, limit.key(), hasGrpcConsumers() ? GRPC_POLL_COUNT : 1, usual);
             // Consumers must still catch up in time.
             case MAX_INVISIBLE_PER_GROUP -> sizes.limit(machine, limit.key(), 32, usual);
             case MAX_FORWARDED_BYTES, MAX_WAITING_PULL_BYTES -> sizes.limit(machine, limit.key(), REQUEST_BYTES, usual);
@@ -121,6 +125,10 @@ record DrawnSettings(DrawnSizes sizes, NodeId machine) {
                     BALANCE_AFTER,
                     ADD_BROKER_NAMES_AFTER -> usual;
         };
+    }
+
+    private boolean hasGrpcConsumers() {
+        return faults.contains(Fault.VERSION_5) || faults.contains(Fault.FAILING_CONSUMERS);
     }
 
     private long size(String name, long min, long usual) {
