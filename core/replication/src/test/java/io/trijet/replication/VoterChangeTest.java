@@ -6,8 +6,10 @@ import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.NodeId;
+import io.trijet.replication.recovery.RollbackDetector;
 import io.trijet.replication.wire.MemberMessage.GiveUp;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -188,9 +190,17 @@ final class VoterChangeTest {
                 20 * SECOND,
                 () -> cluster.member(other).view().end() == 0
                         && cluster.member(2).view().end() == 0);
+        // The stale member soon learns the new voters, which would hide a vote that still counts.
+        for (int emptied : List.of(other, 2))
+            assertThat(((RollbackDetector.Found) cluster.member(emptied).replication()).remembersAll())
+                    .as("n%d counts", emptied)
+                    .isFalse();
         cluster.network.healAll();
-        for (int i = 3; i < 6; i++)
-            cluster.network.cut(cluster.member(old).id(), cluster.member(i).id());
+        // A member that still has a leader would reject the candidate anyway.
+        for (int former = 0; former < 3; former++)
+            for (int i = 3; i < 6; i++)
+                cluster.network.cut(
+                        cluster.member(former).id(), cluster.member(i).id());
         for (int i = 0; i < 100; i++) {
             cluster.run(100 * MILLI);
             assertThat(cluster.member(old).isLeading()).isFalse();

@@ -13,11 +13,9 @@ final class BackupSeedsTest {
     @Tag("long")
     void restored_and_second_clusters_serve_what_they_owe_and_delete_only_their_own() {
         var options = RunOptions.of(Optional.of(ReplicationMode.RAFT), 6 * RunPlan.SECOND)
-                .withNodes(1)
-                .withProducers(1)
-                .withConsumers(1);
+                .withNodes(1);
         SeedSearch.assertPassUntilMet(
-                SeedSearch.only(options, Fault.BACKUP, Fault.SECOND_CLUSTER),
+                SeedSearch.only(options, Fault.BACKUP, Fault.SECOND_CLUSTER, Fault.LIGHT_LOAD),
                 6,
                 Situation.RESTORED_WITH_KEPT,
                 Situation.MESSAGES_ARCHIVED);
