@@ -52,10 +52,13 @@ final class MutantBuild {
         for (var source : patch.applied(root).entrySet())
             sources.add(
                     Files.writeString(directory.resolve(Path.of(source.getKey()).getFileName()), source.getValue()));
-        files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath(patch.module()));
+        // A patch may also change a module that its test does not use.
+        var classPath = new ArrayList<>(classPath(patch.module()));
+        classPath.addAll(classPath("simulation"));
+        files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(directory));
         var errors = new StringWriter();
-        var options = List.of("-nowarn", "-proc:none", "-implicit:none");
+        var options = List.of("-nowarn", "-Xmaxerrs", "5", "-proc:none", "-implicit:none");
         var task = compiler.getTask(errors, files, null, options, null, files.getJavaFileObjectsFromPaths(sources));
         if (!task.call()) throw new IOException(patch + " does not compile:\n" + errors);
     }
