@@ -67,7 +67,7 @@ final class RecoveryRuleTest {
         var uncommitted = new Survivor(0, new LogEnd(1, 20), 9, TWO, true, true, OptionalInt.empty(), false);
 
         assertThat(judge(voter(0, 20, joint))).isEqualTo(new Verdict.Possible(0, true));
-        assertThat(judge(uncommitted, voter(2, 5, THREE))).isEqualTo(new Verdict.Possible(0, true));
+        assertThat(judge(uncommitted, voter(2, 15, THREE))).isEqualTo(new Verdict.Possible(0, true));
     }
 
     @ParameterizedTest

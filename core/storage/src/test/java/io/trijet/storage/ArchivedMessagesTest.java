@@ -11,7 +11,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Kept messages that are in the archive only.
 final class ArchivedMessagesTest {
@@ -162,5 +166,29 @@ final class ArchivedMessagesTest {
             if (round % 2 == 1) lagging.replica.deleteSegments(SEGMENTS);
             lagging.restart();
         }
+    }
+
+    @Test
+    void only_files_that_end_at_or_below_the_start_of_their_topic_may_be_dropped() throws IOException {
+        test.archiveAll();
+        long end = test.archived.firstKey();
+
+        assertThat(test.archive.unserved(new TreeMap<>(Map.of("audit", end - 1))))
+                .isEmpty();
+        assertThat(test.archive.unserved(new TreeMap<>(Map.of("audit", end)))).containsExactly(end);
+        assertThat(test.archive.unserved(new TreeMap<>())).containsExactlyElementsOf(test.archived.keySet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "0, 1"})
+    void the_index_of_one_file_does_not_justify_dropping_another_with_the_same_end(int fromShift, int checksumShift)
+            throws IOException {
+        assertThat(test.store(0)).isTrue();
+        test.follow();
+        test.archived.replaceAll((end, file) -> new ArchivedFile(
+                "other", file.from() + fromShift, end, file.bytes(), file.checksum() + checksumShift, 0, 0));
+        test.archive.become(test.archived);
+
+        assertThat(test.archive.unserved(new TreeMap<>())).isEmpty();
     }
 }

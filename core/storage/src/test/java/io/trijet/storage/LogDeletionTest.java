@@ -4,6 +4,7 @@ package io.trijet.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.world.NodeDied;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -68,5 +69,35 @@ final class LogDeletionTest {
             assertThatThrownBy(() -> fixture.on(deletion)).isInstanceOf(IOException.class);
         fixture.settle();
         assertThat(fixture.failures).hasSize(1);
+    }
+
+    @Test
+    void the_segments_above_a_truncation_are_durably_deleted() throws IOException {
+        var last = Segment.name(log.segments().getLast().start());
+        fixture.on(() -> log.truncateTo(LogFixture.SEGMENT_BYTES));
+
+        assertThat(fixture.segments().names()).doesNotContain(last);
+        assertThat(fixture.segments().durableBytes(last)).isEmpty();
+    }
+
+    @Test
+    void a_reset_that_a_crash_interrupts_leaves_all_old_records_or_none() throws IOException {
+        for (int call = 0; ; call++) {
+            var each = new LogFixture(call);
+            var old = each.format();
+            var origin = old.startPoint();
+            each.appendAll(old, 1, 0, 60);
+            each.persist(old);
+            each.root().faults().crashAtCall(call, each.node::kill);
+            try {
+                each.on(() -> old.resetTo(origin));
+                assertThat(call).isGreaterThan(4);
+                return;
+            } catch (NodeDied _) {
+                each.root().faults().clear();
+                each.node.start();
+            }
+            assertThat(LogFixture.texts(each.open()).size()).isIn(0, 60);
+        }
     }
 }

@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The view of n0, which has the default settings, in a cluster of two.
 final class ClusterRetentionTest {
@@ -114,5 +116,17 @@ final class ClusterRetentionTest {
                 .isEqualTo(Pressure.BEYOND_HELP);
         assertThat(DiskPressureRule.pressure(limits, new DiskState(900, List.of(800, 10)), 1))
                 .isEqualTo(Pressure.BEYOND_HELP);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HAS_ROOM, HAS_ROOM, false",
+        "HAS_ROOM, BEYOND_HELP, true",
+        "RELIEVABLE, BEYOND_HELP, true",
+        "BEYOND_HELP, BEYOND_HELP, false"
+    })
+    void the_log_is_deleted_early_only_if_that_restores_a_majority(Pressure second, Pressure third, boolean expected) {
+        assertThat(DiskPressureRule.deletesEarly(List.of(Pressure.RELIEVABLE, second, third)))
+                .isEqualTo(expected);
     }
 }
