@@ -10,6 +10,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.Limit;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collections;
@@ -118,6 +119,24 @@ final class PopSearchTest {
         world.settle();
         assertThat(skipped()).isEqualTo(3000);
         assertThat(probe.largestStep).isLessThanOrEqualTo(STEP_MESSAGES);
+    }
+
+    @Test
+    void a_search_above_the_limit_of_waiting_polls_is_rejected_and_the_other_completes() {
+        var limited = ConsumerWorld.single(limits -> limits.with(Limit.MAX_WAITING_PULLS, 1));
+        var client = new PoppingClient(limited, "g");
+        limited.createTopic("T", 1);
+        assertThat(client.popBodies("T")).isEmpty();
+        for (int i = 0; i < 6; i++)
+            limited.sendBatch("T", 0, Collections.nCopies(500, "x").toArray(String[]::new));
+        limited.send("T", 0, "wanted", OF_NORTH);
+
+        int first = client.post(sql(NORTH));
+        int second = client.post(sql(NORTH));
+        limited.settle();
+
+        assertThat(bodies(client.line().answer(first).orElseThrow())).containsExactly("wanted");
+        assertThat(client.line().answer(second).orElseThrow().code()).isEqualTo(ResponseCode.POLLING_FULL);
     }
 
     @Test

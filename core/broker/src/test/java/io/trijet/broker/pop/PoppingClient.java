@@ -51,19 +51,22 @@ record PoppingClient(ConsumerWorld world, ClientLine line, String group) {
         return ConsumerWorld.bodies(pop(request(topic)));
     }
 
-    /// Names the message as clients do: by the topic and queue that it says it is of.
     Frame acknowledge(Frame popped, StoredMessage message) {
+        return ask(RequestCode.ACK_MESSAGE, acknowledgement(popped, message));
+    }
+
+    /// Names the message as clients do: by the topic and queue that it says it is of.
+    Fields.Builder acknowledgement(Frame popped, StoredMessage message) {
+
         long offset = message.queueOffset();
         var handle = new ReceiptHandle(
                 offset, number(popped, "popTime"), INVISIBLE_MILLIS, ConsumerWorld.SHARD, message.queueId(), offset);
-        return ask(
-                RequestCode.ACK_MESSAGE,
-                Fields.builder()
-                        .add("consumerGroup", group)
-                        .add("topic", message.topic())
-                        .add("queueId", message.queueId())
-                        .add("offset", offset)
-                        .add("extraInfo", handle.write()));
+        return Fields.builder()
+                .add("consumerGroup", group)
+                .add("topic", message.topic())
+                .add("queueId", message.queueId())
+                .add("offset", offset)
+                .add("extraInfo", handle.write());
     }
 
     void acknowledgeAll(Frame popped) {
