@@ -34,6 +34,14 @@ final class MovedNodeTest {
         Files.writeString(moved.configFile(), own.replace("member-listen = 127.0.0.1:", "member-listen = 127.0.0.2:"));
     }
 
+    private static void restart(TestCluster cluster, String name, boolean isDiskNew, SendingApplication traffic)
+            throws Exception {
+        assertThat(cluster.process(name).stop(TestCluster.PATIENCE)).isTrue();
+        if (isDiskNew) cluster.wipe(name);
+        cluster.startAndAwait(name);
+        Sends.awaitMore(traffic);
+    }
+
     /// In `order`: the node that moves is the second.
     @ParameterizedTest
     @CsvSource({"n0 n2 n1, false", "n2 n1 n0, true"})
@@ -44,13 +52,12 @@ final class MovedNodeTest {
             var load = ServerLoad.on(cluster);
             try (SendingApplication traffic = cluster.send("moving", PACE)) {
                 move(cluster, cluster.node(names.get(1)));
-                for (String name : names) {
-                    load.during(() -> assertThat(cluster.process(name).stop(TestCluster.PATIENCE))
-                            .isTrue());
-                    if (isDiskNew && name.equals(names.get(1))) cluster.wipe(name);
-                    cluster.startAndAwait(name);
-                    Sends.awaitMore(traffic);
-                }
+                // One load for both steps: between them, the first node routes to an address that is not yet in use.
+                load.during(() -> {
+                    restart(cluster, names.get(0), false, traffic);
+                    restart(cluster, names.get(1), isDiskNew, traffic);
+                });
+                load.during(() -> restart(cluster, names.get(2), false, traffic));
                 // Without the node that moved there would be no majority.
                 cluster.kill(names.getFirst());
                 Sends.awaitMore(traffic);
