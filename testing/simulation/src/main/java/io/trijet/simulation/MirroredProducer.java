@@ -131,7 +131,7 @@ final class MirroredProducer {
                 MirroredSite.TIMEOUT_NANOS);
     }
 
-    /// Two large ones are more than the destination takes at once. Nobody unpacks what claims to be in zstd.
+    /// Five large ones are more than the destination takes at once. Nobody unpacks what claims to be in zstd.
     private MemorySegment body(String id, Kind kind, long segmentBytes) {
         int padding =
                 kind == Kind.LARGE ? (int) (segmentBytes / 5) : chance.nextInt(kind == Kind.IN_ZLIB ? 6_000 : 100);
