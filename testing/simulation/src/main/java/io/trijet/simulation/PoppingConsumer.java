@@ -27,6 +27,9 @@ final class PoppingConsumer extends SimulatedApplication {
     /// When it last got something else than the answer that there is nothing.
     private long busyNanos;
 
+    /// True if the last pop was rejected for overload, which does not say whether messages are left.
+    private boolean isOverloaded;
+
     PoppingConsumer(SimulatedClient caller, PopGroup group, ClientHistory history) {
         super(caller, group.topic(), "popping consumer " + caller.self() + " " + group);
         this.group = group;
@@ -39,7 +42,7 @@ final class PoppingConsumer extends SimulatedApplication {
     }
 
     boolean isDone() {
-        return !group.acknowledges() || (isFinishing && world.nanos() - busyNanos > QUIET_NANOS);
+        return !group.acknowledges() || (isFinishing && !isOverloaded && world.nanos() - busyNanos > QUIET_NANOS);
     }
 
     @Override
@@ -79,6 +82,9 @@ final class PoppingConsumer extends SimulatedApplication {
     }
 
     private void heard(SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
+        isOverloaded = reply instanceof SimulatedClient.Reply.Answered(var response)
+                && response.code() == ResponseCode.SYSTEM_BUSY
+                && String.valueOf(response.remark()).startsWith("[OVERLOAD]");
         switch (reply) {
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.SUCCESS -> {
@@ -114,7 +120,8 @@ final class PoppingConsumer extends SimulatedApplication {
     }
 
     private void later() {
-        busyNanos = world.nanos();
+        // At a low limit, other clients' appends cause overload now and then. That only suspends the quiet period.
+        busyNanos = isOverloaded ? busyNanos + AFTER_FAILURE_NANOS : world.nanos();
         world.after(AFTER_FAILURE_NANOS, () -> router.refresh(this::next));
     }
 
