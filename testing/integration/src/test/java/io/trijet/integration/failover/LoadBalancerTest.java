@@ -200,7 +200,10 @@ final class LoadBalancerTest {
         var compose = Files.readString(SourceTree.root().resolve("package/compose.one-address.yaml"));
         var file = Files.writeString(
                 directory.resolve("haproxy.cfg"),
-                compose.substring(compose.indexOf("      global")).replace("init-addr libc,none", "init-addr none"));
+                compose.substring(compose.indexOf("      global"))
+                        .replace("init-addr libc,none", "init-addr none")
+                        // HAProxy warns if the machine has no route to its own DNS server.
+                        .replace("parse-resolv-conf", "nameserver local 127.0.0.1:53"));
 
         assertThat(Programs.run(List.of("/usr/sbin/haproxy", "-c", "-f", file.toString())))
                 .startsWith("0 ")
