@@ -87,13 +87,22 @@ final class QueueCopier {
             return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::got));
         // Only a queue that was just read successfully long-polls: the others must report a success first.
         var asked = succeededMillis > 0 && trouble.isEmpty()
-                ? parts.source().await(from, nextOffset)
+                ? Steps.orElse(parts.source().await(from, nextOffset), this::readLater)
                 : parts.source().read(from, nextOffset);
         return asked.thenCompose(pulled -> {
             if (pulled.messages().isEmpty()) return got(pulled);
             seenEnd = pulled.nextOffset();
             return shared.turns.isFree() ? shared.turns.take(() -> got(pulled)) : Steps.done();
         });
+    }
+
+    /// A broker at its limit of waiting pulls rejects long polls, but still serves reads. If there is another reason
+    /// for the rejection, the read fails too.
+    private CompletableFuture<SiteQueues.Pulled> readLater(SiteException failure) {
+        if (failure.kind() != SiteException.Kind.REFUSED) throw failure;
+        return parts.timer()
+                .after(RESTS_AFTER_TROUBLE_NANOS)
+                .thenCompose(_ -> parts.source().read(from, nextOffset));
     }
 
     /// A leader that is gone has a successor soon.

@@ -56,6 +56,22 @@ final class MirrorResumeTest {
     }
 
     @Test
+    void a_source_without_room_for_long_polls_does_not_interrupt_the_mirror() {
+        mirror.source.reject(
+                SiteException.Kind.REFUSED,
+                call -> call.code() == RequestCode.PULL_MESSAGE
+                        && !"0".equals(call.fields().get("suspendTimeoutMillis")));
+        var sent = mirror.source.send("m", 5, 20);
+
+        mirror.runFor(5_000);
+
+        assertThat(mirror.reports)
+                .isNotEmpty()
+                .allMatch(status -> status.trouble().isEmpty());
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+
+    @Test
     void a_backlog_of_several_batches_is_copied_once_and_in_order() {
         var sent = new ArrayList<String>();
         for (int batch = 0; batch < 6; batch++) sent.addAll(mirror.source.send("m" + batch + "-", 5, 100_000));

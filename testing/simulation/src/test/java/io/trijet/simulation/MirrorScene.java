@@ -33,6 +33,7 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
     final Site source;
     final Site destination;
     final List<String> notes = new ArrayList<>();
+    final List<QueueStatus> reports = new ArrayList<>();
 
     /// A cluster with the topic `Scene.TOPIC`, which has one queue.
     static final class Site {
@@ -116,6 +117,14 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
         end.join();
     }
 
+    /// Runs a new mirror that reports every second, and leaves it running.
+    void runFor(long millis) {
+        var options = new Mirror.Options("mirror", Scene.TOPIC, "*", 0, Duration.ofSeconds(1));
+        var end = new Mirror(options, source.connect(), destination.connect(), this, this, Tuning.STANDARD).run();
+        for (long passed = 0; passed < millis; passed++) pass(1);
+        assertThat(end).isNotDone();
+    }
+
     private void pass(long millis) {
         source.scene.pass(millis);
         destination.scene.pass(millis);
@@ -144,5 +153,7 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
     }
 
     @Override
-    public void report(long askedNanos, List<QueueStatus> queues) {}
+    public void report(long askedNanos, List<QueueStatus> queues) {
+        reports.addAll(queues);
+    }
 }
