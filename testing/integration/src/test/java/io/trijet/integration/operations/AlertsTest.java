@@ -353,7 +353,9 @@ final class AlertsTest {
 
     /// 80 days ago, for 90 days.
     private static void issue(Path certificates) throws Exception {
-        var line = new ArrayList<>(List.of("faketime", "-f", "-80d"));
+        // Without these variables, the JVM's timed waits return at once, and its threads spin.
+        var line = new ArrayList<>(
+                List.of("env", "DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", "faketime", "-f", "-80d"));
         line.addAll(Programs.node()
                 .line("cert", "create", "n0", "--host=localhost", "--days=90", "--directory=" + certificates));
         ShortProcess.require(line.toArray(String[]::new));
