@@ -353,12 +353,12 @@ final class AlertsTest {
 
     /// 80 days ago, for 90 days.
     private static void issue(Path certificates) throws Exception {
-        // Without these variables, the JVM's timed waits return at once, and its threads spin.
-        var line = new ArrayList<>(
-                List.of("env", "DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", "faketime", "-f", "-80d"));
+        var line = new ArrayList<>(List.of("faketime", "-f", "-80d"));
         line.addAll(Programs.node()
                 .line("cert", "create", "n0", "--host=localhost", "--days=90", "--directory=" + certificates));
-        ShortProcess.require(line.toArray(String[]::new));
+        // Generating keys takes a random amount of CPU time, and other patient classes share the processors.
+        var issued = ShortProcess.run(line, Duration.ofMinutes(5));
+        assertThat(issued.isDone()).as(issued.said()).isTrue();
     }
 
     /// Of a node that was started by `ClockJump.command`; at once if it runs.
