@@ -51,7 +51,7 @@ final class DaysScenario {
         expectTopicRetention(diary, stage.chance.nextInt(1, 72));
         expectTopicRetention(diary, stage.chance.nextInt(73, 120));
         client.fill(diary, 2);
-        deadlines.expect("the log is deleted", Duration.ofHours(72), SOON, () -> client.minOffset(diary) > 0);
+        deadlines.expect("the log is deleted", Duration.ofDays(3), SOON, () -> client.minOffset(diary) > 0);
         deadlines.awaitAll();
         new SteadyState(stage, deadlines, diary).check();
         stage.finish();
