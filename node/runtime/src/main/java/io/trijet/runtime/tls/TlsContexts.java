@@ -44,11 +44,14 @@ record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext a
 
     /// A connection in memory. It finds a key that is not the certificate's, and loads the classes that the first
     /// real connection would otherwise load on an event loop.
-    private void rehearse() throws IOException {
+    void rehearse() throws IOException {
         var server = new EmbeddedChannel();
         var client = new EmbeddedChannel();
         SslHandler accepts = accepting.newHandler(server.alloc());
         SslHandler dials = dialling.newHandler(client.alloc());
+        // No peer can stall here, and a slow machine is no reason to reject a certificate.
+        accepts.setHandshakeTimeoutMillis(0);
+        dials.setHandshakeTimeoutMillis(0);
         server.pipeline().addLast(accepts);
         client.pipeline().addLast(dials);
         try {
