@@ -25,13 +25,10 @@ interrupt_jobs() { [ -z "${logs:-}" ] || : >"$logs/interrupted"; }
 job() { ! is_due "$1" || run_job "$@"; }
 
 # The same in the background, once a processor is free.
-share() { among "$(nproc)" "$@"; }
-
-# among LIMIT NAME COMMAND...: the same, once fewer than LIMIT such jobs run.
-among() {
-  is_due "$2" || return 0
-  await_fewer_than "$1"
-  run_job "${@:2}" &
+share() {
+  is_due "$1" || return 0
+  await_fewer_than "$(nproc)"
+  run_job "$@" &
   shared+=($!)
 }
 

@@ -115,7 +115,7 @@ long_seeds() { when_idle long-seeds seeds "${TRIJET_SEEDS:-200}"; }
 cluster_test() {
   local module class start=(job)
   read -r module class < <(classes <<<"$1")
-  if is_patient "$1"; then start=(among $(($(nproc) + 1))); else await_shared; fi
+  if is_patient "$1"; then start=(share); else await_shared; fi
   "${start[@]}" "${class##*.}" junit "$module" --select-class "$class" "${@:2}"
 }
 
@@ -125,8 +125,8 @@ junit() {
   [ "$1" != integration ] || source=nodes
   mkdir "$reports" && cd "$(place_of "$1")" || return
   # shellcheck disable=SC2086 # several options
-  exec "$jdk/bin/java" -ea -XX:+UseSerialGC ${compiler_options-$short_lived} --enable-native-access=ALL-UNNAMED \
-    --sun-misc-unsafe-memory-access=allow "-Dtrijet.build=$tested_build" "@$logs/$source.args" \
+  exec "$jdk/bin/java" -ea -XX:+UseSerialGC -XX:+UseTransparentHugePages ${compiler_options-$short_lived} \
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Dtrijet.build=$tested_build" "@$logs/$source.args" \
     -cp "target/test-classes:target/classes:$(<target/test-class-path)" org.junit.platform.console.ConsoleLauncher execute \
     --disable-banner --disable-ansi-colors --details=testfeed --fail-if-no-tests --reports-dir "$reports" "${@:2}"
 }

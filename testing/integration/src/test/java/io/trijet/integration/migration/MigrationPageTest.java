@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /// Types the commands of `docs/migrate.md` from top to bottom, while clients use the old cluster.
 @Tag("long")
-@Tag("patient")
 final class MigrationPageTest {
     private static final String PROMPT = "trijet takeover ";
     private static final String OLD_NAME_SERVERS = "10.0.0.8:9876;10.0.0.9:9876";

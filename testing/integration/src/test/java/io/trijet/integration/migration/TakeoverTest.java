@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// All steps of `docs/migrate.md`, and the way back from each that has one, while clients of versions 4 and 5
 /// send and consume messages of every kind.
 @Tag("long")
-@Tag("patient")
 final class TakeoverTest {
     private static final String ORDERED = "ordered";
     private static final String BY_TURNS = "ordered-by-turns";

@@ -35,9 +35,9 @@ import org.awaitility.Awaitility;
 public final class Application implements AutoCloseable {
     /// What becomes of messages before they are consumed, and every how many milliseconds one is sent.
     public enum Kind {
-        PLAIN(10),
+        PLAIN(25),
         /// Those of a key go to one queue, and are consumed in order.
-        ORDERED(20),
+        ORDERED(40),
         /// The consumer fails with them at first.
         FAILING(200),
         /// They wait for 10 s.
