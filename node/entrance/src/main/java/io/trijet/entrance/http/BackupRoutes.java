@@ -30,12 +30,12 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
     private static final String BYTES = "application/octet-stream";
 
     void routes(HttpRouting.Builder routing) {
-        routing.get("/v1/backup", guarded((_, response) -> send(response, cluster())))
-                .get("/v1/backup/end", guarded((request, response) -> send(response, end(request))))
-                .get("/v1/backup/extent", guarded(this::extent))
-                .get("/v1/backup/records", guarded(this::records))
-                .get("/v1/backup/kept", guarded(this::kept))
-                .get("/v1/backup/checkpoint", guarded(this::checkpoint));
+        ControlApi.get(routing, "/v1/backup", guarded((_, response) -> send(response, cluster())));
+        ControlApi.get(routing, "/v1/backup/end", guarded((request, response) -> send(response, end(request))));
+        ControlApi.get(routing, "/v1/backup/extent", guarded(this::extent));
+        ControlApi.get(routing, "/v1/backup/records", guarded(this::records));
+        ControlApi.get(routing, "/v1/backup/kept", guarded(this::kept));
+        ControlApi.get(routing, "/v1/backup/checkpoint", guarded(this::checkpoint));
     }
 
     private Handler guarded(Handler route) {
@@ -124,6 +124,7 @@ record BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
                 ControlApi.position(request, "until"),
                 ControlApi.position(request, "file"),
                 ControlApi.position(request, "offset"));
+        if (ask.offset() < 0) throw Problem.wrongParameter("offset is " + ask.offset(), "specify 0 or more");
         var body = switch (queries.kept(shard(request), ask)) {
             case KeptFetchResponse.Piece piece ->
                 ByteBuffer.allocate(

@@ -22,7 +22,7 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
     /// By its route and body, unless it only asks what would happen.
     static void describe(ServerRequest request, JsonNode body) {
         var path = request.path().path();
-        if (!path.endsWith("preview") && !body.path("dryRun").asBoolean(false))
+        if (!path.endsWith("preview"))
             describe(request, NodeEvents.Kind.COMMAND, "POST " + path + (body.isEmpty() ? "" : " " + body));
     }
 

@@ -116,7 +116,7 @@ record ClusterQueries(NodeQueries node) {
                         504, "No answer in time", "the node is too busy to read messages", "try again in a moment"));
     }
 
-    private boolean isKept(String shard) {
+    boolean isKept(String shard) {
         return node.known().keptElsewhere(shard).isEmpty();
     }
 

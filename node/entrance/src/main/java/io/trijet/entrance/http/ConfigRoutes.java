@@ -20,7 +20,6 @@ import io.trijet.shard.state.ChangeEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -83,7 +82,7 @@ final class ConfigRoutes {
             throw Problem.wrongParameter(
                     "'" + who + "' is not a quota entity",
                     "'who' must be user:NAME, client:ID, topic:NAME or group:NAME");
-        change(request, who, quotaChange(table(body, "limits")));
+        change(request, who, quotaChange(JsonFields.table(body, "limits")));
         send(response, Map.of("who", who));
     }
 
@@ -141,36 +140,15 @@ final class ConfigRoutes {
     }
 
     private static String scope(JsonNode body) {
-        return body.hasNonNull("scope") ? text("scope", body.path("scope")) : SettingScope.CLUSTER.toString();
+        return JsonFields.text(body, "scope", SettingScope.CLUSTER.toString());
     }
 
     private static SettingsChange change(JsonNode body) {
-        var set = table(body, "set");
-        if (body.hasNonNull("remove") && !body.path("remove").isArray()) throw wrongType("remove", "an array");
-        var removed = body.path("remove")
-                .valueStream()
-                .map(key -> text("remove[]", key))
-                .toList();
+        var set = JsonFields.table(body, "set");
+        var removed = JsonFields.list(body, "remove");
         if (set.isEmpty() && removed.isEmpty())
             throw Problem.wrongParameter(
                     "there is nothing to change", "send for example {\"set\":{\"retention\":\"48h\"}}");
         return new SettingsChange(set, removed);
-    }
-
-    /// Returns the members of an object as text; none if the field is missing.
-    private static SortedMap<String, String> table(JsonNode body, String field) {
-        if (body.hasNonNull(field) && !body.path(field).isObject()) throw wrongType(field, "an object");
-        var table = new TreeMap<String, String>();
-        for (var each : body.path(field).properties()) table.put(each.getKey(), text(each.getKey(), each.getValue()));
-        return table;
-    }
-
-    private static String text(String field, JsonNode value) {
-        if (!value.isValueNode()) throw wrongType(field, "a string");
-        return value.asString("");
-    }
-
-    private static Problem wrongType(String field, String type) {
-        return Problem.wrongParameter("field '" + field + "' has the wrong type", "send " + type);
     }
 }

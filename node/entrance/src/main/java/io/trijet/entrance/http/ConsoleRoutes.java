@@ -130,7 +130,8 @@ final class ConsoleRoutes {
         var view = node.requiredView();
         var producers = new MemberSurvey(cluster, view)
                 .ofReplicas(RequestCode.GET_TOPIC_PRODUCERS, Fields.of("topic", name), TopicProducers::fromJson);
-        return TopicPages.one(view, name, cluster::queues, producers.get());
+        var groups = new TopicGroups(node, cluster).of(view, name);
+        return TopicPages.one(view, name, cluster::queues, groups, producers.get());
     }
 
     /// With `consumer`, only of that group's dead letters.

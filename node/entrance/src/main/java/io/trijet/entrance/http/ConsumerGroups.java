@@ -140,7 +140,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster) {
         return found;
     }
 
-    private static long lag(ConsumeStats.Progress reported) {
+    static long lag(ConsumeStats.Progress reported) {
         return Math.max(0, reported.brokerOffset() - reported.consumerOffset());
     }
 

@@ -165,12 +165,24 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
         return body(access, request);
     }
 
-    /// The same for other routes.
+    /// The same for other routes. Rejects a dry run, which a route that ignores unknown fields would carry out.
     static JsonNode body(HttpAccess access, ServerRequest request) {
+        var body = bodyWithDryRun(access, request);
+        if (isDryRun(body))
+            throw Problem.wrongParameter("this route does not support dryRun", "omit it; nothing was changed");
+        return body;
+    }
+
+    /// The same for a route that supports `dryRun`.
+    static JsonNode bodyWithDryRun(HttpAccess access, ServerRequest request) {
         access.checkChange(request);
         var body = read(request);
-        ChangeLog.describe(request, body);
+        if (!isDryRun(body)) ChangeLog.describe(request, body);
         return body;
+    }
+
+    static boolean isDryRun(JsonNode body) {
+        return JsonFields.flag(body, "dryRun");
     }
 
     /// For routes that check the caller's rights once they know what the request is about.

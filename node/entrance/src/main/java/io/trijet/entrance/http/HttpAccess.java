@@ -158,6 +158,7 @@ final class HttpAccess {
 
     /// Throws a `Problem` for a caller who is let in, but for less than everything.
     void checkSuper(ServerRequest request, Predicate<String> isSuper) {
+        if (rule.hasToken(authorization(request))) return;
         var given = Credentials.ofBasic(authorization(request));
         boolean isOther = given.isPresent() ? !isSuper.test(given.get().user()) : !isTrusted(request);
         if (isOther) throw Problem.denied("Settings can only be changed by super user");

@@ -27,12 +27,16 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
                 MessageRow.of(stored, number, cluster.shardName(number), 0).message();
         var view = node.requiredView();
         long position = MessageId.parse(id).position();
+        // A node lists itself even in a shard of which it has no replica.
         var replicas =
                 MemberFigures.page(cluster, view, node.health(), List.of()).shards().get(number).replicas().stream()
+                        .filter(replica -> cluster.isKept(message.brokerName())
+                                || !replica.node().equals(view.self().name()))
                         .collect(Collectors.partitioningBy(
                                 replica -> replica.end().orElse(0L) > position,
                                 Collectors.mapping(ConsolePages.Copy::node, Collectors.toList())));
-        var deliveries = TopicPages.consumers(view, message.topic()).stream()
+        var groups = new TopicGroups(node, cluster).of(view, message.topic());
+        var deliveries = groups.stream()
                 .map(ConsolePages.TopicConsumer::consumer)
                 .map(group -> delivery(group, message))
                 .toList();

@@ -9,7 +9,6 @@ import io.trijet.api.answer.ConsolePages.TopicQueue;
 import io.trijet.api.answer.NodeRows.TopicRow;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
-import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicProducers;
 import io.trijet.protocol.name.Names;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /// The console's views of topics: a searchable list, and one topic with its queues and consumer groups. Pure.
 final class TopicPages {
@@ -78,6 +76,7 @@ final class TopicPages {
             NodeView view,
             String name,
             BiFunction<ShardView, String, Optional<SortedMap<QueueKey, QueueRange>>> rangesOf,
+            List<TopicConsumer> consumers,
             List<MemberSurvey.Reply<TopicProducers>> producers) {
         var topic = view.topics().stream()
                 .filter(known -> known.name().equals(name))
@@ -102,7 +101,7 @@ final class TopicPages {
                 row(topic, volume),
                 topic.attributes(),
                 queues,
-                consumers(view, name),
+                consumers,
                 producers(producers),
                 MemberSurvey.missing(producers));
     }
@@ -145,22 +144,5 @@ final class TopicPages {
     /// The topic's queues that ever had a message.
     static SortedMap<QueueKey, QueueRange> ranges(ShardView shard, String topic) {
         return shard.ranges().subMap(new QueueKey(topic, 0), new QueueKey(topic, Integer.MAX_VALUE));
-    }
-
-    /// Who has consumed the topic, and how much is left to read.
-    static List<TopicConsumer> consumers(NodeView view, String topic) {
-        var lags = new TreeMap<String, Long>();
-        for (var shard : view.shards())
-            shard.forEachLag(lag -> {
-                if (lag.queue().topic().equals(topic)) lags.merge(lag.group(), lag.messages(), Long::sum);
-            });
-        // A deleted group may have left its offsets.
-        lags.keySet()
-                .retainAll(view.subscriptionGroups().stream()
-                        .map(GroupConfig::name)
-                        .collect(Collectors.toSet()));
-        return lags.entrySet().stream()
-                .map(lag -> new TopicConsumer(lag.getKey(), lag.getValue()))
-                .toList();
     }
 }

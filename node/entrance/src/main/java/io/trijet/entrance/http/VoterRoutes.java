@@ -77,11 +77,11 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
 
     /// A change that is already in effect does nothing, so the request may be retried.
     private void change(ServerRequest request, ServerResponse response) {
-        var body = ControlChanges.body(access, request);
+        var body = ControlChanges.bodyWithDryRun(access, request);
         ControlChanges.requireKnown(body, "nodes", "coming", "leaving", "left", "copies", "racks", "dryRun");
         var before = listed();
-        var left = nodes(body.path("left"));
-        var voters = body.has("nodes") || left.isEmpty() ? nodes(body.path("nodes")) : without(left, before);
+        var left = nodes(body, "left");
+        var voters = body.has("nodes") || left.isEmpty() ? nodes(body, "nodes") : without(left, before);
         if (voters.isEmpty())
             throw Problem.wrongParameter(
                     "field 'nodes' is missing", "send for example {\"nodes\":[\"n0\",\"n1\",\"n2\"]}");
@@ -92,19 +92,22 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                     why,
                     "set voter-changes = true in this node's configuration and restart it, or use another node");
         });
-        var coming = coming(body.path("coming").asString(""), before);
+        var coming = coming(JsonFields.text(body, "coming", ""), before);
         requireKnown(voters, before, coming.keySet());
-        int replicationFactor = body.path("copies").asInt(before.placement().replicationFactor());
+        var racks = racks(body);
+        requireKnown(racks.keySet(), before, coming.keySet());
+        int replicationFactor =
+                JsonFields.count(body, "copies", before.placement().replicationFactor());
         var next = before.after(voters, coming, left)
-                .withLeaving(nodes(body.path("leaving")))
-                .withRacks(racks(body.path("racks"), before))
+                .withLeaving(nodes(body, "leaving"))
+                .withRacks(racks)
                 .withReplicationFactor(
                         replicationFactor, queries.known().config().added().count(before));
         boolean isNew =
                 !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
         if (isNew) {
             reject(NodeListRule.needsDown(before, next, queries.known().config().shards(), down()));
-            if (body.path("dryRun").asBoolean(false)) reject(queries.judgeNodes(next));
+            if (ControlChanges.isDryRun(body)) reject(queries.judgeNodes(next));
             else change(next, request);
         }
         send(response, voters());
@@ -174,23 +177,22 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
                     "specify in 'coming' the address at which the other nodes can reach it");
     }
 
-    private static Map<NodeId, String> racks(JsonNode named, NodeList nodes) {
+    private static Map<NodeId, String> racks(JsonNode body) {
         var racks = new TreeMap<NodeId, String>();
-        for (var each : named.properties()) {
-            var rack = each.getValue().asString("");
+        for (var each : JsonFields.table(body, "racks").entrySet()) {
+            var rack = each.getValue();
             NodeList.Listed.faultOfRack(rack).ifPresent(fault -> {
                 throw Problem.wrongParameter(
                         "field 'racks' is invalid: " + fault, "send for example {\"n0\":\"eu-1a\"}");
             });
             racks.put(new NodeId(each.getKey()), rack);
         }
-        requireKnown(racks.keySet(), nodes, Set.of());
         return racks;
     }
 
-    private static SortedSet<NodeId> nodes(JsonNode names) {
+    private static SortedSet<NodeId> nodes(JsonNode body, String field) {
         var nodes = new TreeSet<NodeId>();
-        for (var name : names) nodes.add(new NodeId(name.asString("")));
+        for (var name : JsonFields.list(body, field)) nodes.add(new NodeId(name));
         return nodes;
     }
 }

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages.TopicConsumer;
+import io.trijet.broker.view.NodeView;
+import io.trijet.entrance.http.ClusterQueries.Pending;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.NameList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/// Finds the consumer groups of a topic. For virtual threads only.
+///
+/// This node's replicas usually know them all. For a group that has consumed only shards without a local replica, those
+/// shards' leaders report the lag. A leader that does not respond is left out.
+record TopicGroups(NodeQueries node, ClusterQueries cluster) {
+    /// Queries share their limits with the requests that are forwarded for clients.
+    private static final int MAX_PARALLEL_QUERIES = 100;
+
+    List<TopicConsumer> of(NodeView view, String topic) {
+        var lags = new TreeMap<String, Long>();
+        for (var shard : view.shards())
+            shard.forEachLag(lag -> {
+                if (lag.queue().topic().equals(topic)) lags.merge(lag.group(), lag.messages(), Long::sum);
+            });
+        var local = Set.copyOf(lags.keySet());
+        askRemoteShards(view, topic)
+                .forEach((shard, groups) -> groups.await().orElse(List.of()).stream()
+                        .filter(group -> !local.contains(group) && !broadcasts(group))
+                        .gather(Gatherers.windowFixed(MAX_PARALLEL_QUERIES))
+                        .forEach(batch -> addLags(shard, topic, batch, lags)));
+        // A deleted group may have left its offsets.
+        lags.keySet()
+                .retainAll(view.subscriptionGroups().stream()
+                        .map(GroupConfig::name)
+                        .collect(Collectors.toSet()));
+        return lags.entrySet().stream()
+                .map(lag -> new TopicConsumer(lag.getKey(), lag.getValue()))
+                .toList();
+    }
+
+    private Map<String, Pending<List<String>>> askRemoteShards(NodeView view, String topic) {
+        var asked = new TreeMap<String, Pending<List<String>>>();
+        for (var shard : view.shards())
+            if (!cluster.isKept(shard.name()))
+                asked.put(
+                        shard.name(),
+                        cluster.ask(
+                                shard.name(),
+                                RequestCode.QUERY_TOPIC_CONSUME_BY_WHO,
+                                Fields.of("topic", topic),
+                                json -> NameList.fromJson("groupList", json).names()));
+        return asked;
+    }
+
+    /// The clients of a broadcasting group store its offsets, so it has no lag here.
+    private boolean broadcasts(String group) {
+        var members = node.known().parts().clients().memberships().of(group);
+        return members != null && members.first().model() == MessageModel.BROADCASTING;
+    }
+
+    private void addLags(String shard, String topic, List<String> groups, Map<String, Long> lags) {
+        var asked = new TreeMap<String, Pending<ConsumeStats>>();
+        for (var group : groups) {
+            var fields = Fields.of("consumerGroup", group, "topic", topic);
+            asked.put(group, cluster.ask(shard, RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson));
+        }
+        asked.forEach((group, pending) -> pending.await().ifPresent(stats -> lags.merge(group, lag(stats), Long::sum)));
+    }
+
+    private static long lag(ConsumeStats stats) {
+        return stats.queues().values().stream().mapToLong(ConsumerGroups::lag).sum();
+    }
+}
