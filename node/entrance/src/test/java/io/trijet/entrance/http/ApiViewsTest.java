@@ -40,6 +40,8 @@ class ApiViewsTest {
     /// Of the messages of each topic.
     private Map<String, Integer> averages = Map.of();
 
+    private String trouble = "";
+
     private static final BrokerState FIRST = new BrokerState()
             .after(new StateChange.TopicsPut(List.of(TopicConfig.of("A", 2, 6), TopicConfig.of("B", 1, 6))))
             .after(new StateChange.GroupsPut(List.of(GroupConfig.named("g"), GroupConfig.named("h"))))
@@ -113,7 +115,7 @@ class ApiViewsTest {
                 0,
                 0,
                 Acknowledgement.WHEN_SAFE,
-                "",
+                trouble,
                 true,
                 0,
                 0,
@@ -143,6 +145,15 @@ class ApiViewsTest {
                         tuple(Optional.of(100L), Optional.of(10L)),
                         tuple(Optional.of(100L), Optional.of(10L)),
                         tuple(Optional.empty(), Optional.empty()));
+    }
+
+    @Test
+    void the_trouble_of_a_replica_is_a_warning_with_its_broker_name() {
+        assertThat(Health.of(List.of(), Optional.of(view()), List.of()).notes()).isEmpty();
+
+        trouble = "the log is damaged";
+
+        assertThat(Health.of(List.of(), Optional.of(view()), List.of()).notes()).containsOnly("a: the log is damaged");
     }
 
     @Test

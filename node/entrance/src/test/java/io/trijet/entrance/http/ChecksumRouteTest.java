@@ -87,6 +87,20 @@ final class ChecksumRouteTest {
         await().atMost(Duration.ofSeconds(60)).until(caller::isGone);
     }
 
+    @Test
+    void a_computation_that_fails_late_aborts_the_response() throws Exception {
+        try (var socket = asked()) {
+            var caller = caller();
+            read(socket.getInputStream(), "1\r\n\n\r\n");
+
+            caller.failed();
+
+            await().atMost(Duration.ofSeconds(60)).until(caller::isGone);
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .doesNotContain("0\r\n\r\n");
+        }
+    }
+
     /// What was sent so far is no document, so it must not look like a whole answer.
     @Test
     void a_rejection_that_comes_late_breaks_the_answer_off() throws Exception {

@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -166,6 +167,27 @@ class ListenerTest {
             client.getOutputStream().write(frame("and then"));
             assertThat(readFrame(client)).isEqualTo("and then");
         }
+    }
+
+    @Test
+    void a_connection_that_is_evicted_drops_its_unfinished_frame_before_it_closes() throws Exception {
+        var heldBytes = new CompletableFuture<Long>();
+        handler = (_, from) -> {
+            // This task runs after the read, and before the one that closes the connection.
+            loops.group().execute(() -> heldBytes.complete(memory.usedBytes(MemoryShare.NETWORK)));
+            received.add("admitted=" + ((NettyConnection) from).memory().admitObjects(memory.heapBytes()));
+        };
+        var socket = connect();
+
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(1000)
+                        .put(frame("whole"))
+                        .putInt(2000)
+                        .array());
+
+        assertThat(isClosed(socket)).isTrue();
+        assertThat(received).containsExactly("admitted=false");
+        assertThat(heldBytes).isCompletedWithValue(0L);
     }
 
     @Test

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.broker.log.QueuePage;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.storage.index.QueueKey;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/// The console of a node that has no replica of the broker name `b`, and so depends on its leader.
+@Tag("long")
+final class RemoteShardPagesTest {
+    @TempDir
+    private Path directory;
+
+    private final ApiCluster cluster = new ApiCluster();
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private ApiNode node;
+    private List<ApiNode> replicas;
+    private String firstId;
+
+    /// `b` has two messages. The group `g` has dead-lettered the first, and has not read the second.
+    @BeforeEach
+    void start() throws Exception {
+        cluster.start(directory, 5)
+                .post("/v1/voters", "{'nodes':['n0','n1','n2','n3','n4'],'copies':3}")
+                .is(200);
+        cluster.passSeconds(15);
+        replicas = cluster.nodes(each -> each.broker().keptElsewhere("b").isEmpty());
+        node = cluster.nodes(each -> !replicas.contains(each)).getFirst();
+        var client = node.connect();
+        client.createTopic("");
+        firstId = client.send("b", "first");
+        client.send("b", "second");
+        client.createGroup("g", "b", 1);
+        client.subscribe("broadcast", "T", MessageModel.BROADCASTING);
+        client.deadLetter("g", "b", firstId);
+        cluster.passSeconds(5);
+    }
+
+    @Test
+    void messages_queues_and_lag_are_read_from_the_leader() {
+        cluster.eventually(() -> {
+            node.get("/v1/console/messages?topic=T").is(200, "first", "second");
+            var topic = node.get("/v1/console/topic?name=T");
+            topic.has("/consumers", "[{'consumer':'g','lag':1}]");
+            topic.has("/queues", "[{'group':'b','queue':0,'minOffset':0,'maxOffset':2}]");
+            var group = node.get("/v1/console/consumer?name=g");
+            group.has("/lag", "1");
+            group.has("/deadLetters", "1");
+        });
+    }
+
+    @Test
+    void a_trace_shows_the_replicas_and_the_consumer_groups() {
+        for (var asked : List.of(replicas.getFirst(), node))
+            cluster.eventually(() -> {
+                var trace = asked.get("/v1/console/trace?id=" + firstId);
+                assertThat(trace.at("/replicas").valueStream().map(JsonNode::asString))
+                        .containsExactlyElementsOf(
+                                replicas.stream().map(ApiNode::name).toList());
+                trace.has("/consumers/0/deadLetter", "true");
+                trace.has("/others", "[]");
+            });
+    }
+
+    @Test
+    void without_a_leader_the_messages_and_the_lag_are_unknown_instead_of_empty() throws Exception {
+        replicas.subList(0, 2).forEach(ApiNode::kill);
+        cluster.passSeconds(10);
+
+        node.get("/v1/console/messages?topic=T").is(504, "no replica of b");
+        node.post("/v1/console/reset-preview", "{'consumer':'g','group':'b','to':'end'}")
+                .is(503, "leader of b");
+        cluster.eventually(() -> {
+            var group = node.get("/v1/console/consumer?name=g");
+            group.has("/lag", "null");
+            group.has("/missing", "['b']");
+        });
+    }
+
+    @Test
+    void a_page_fails_if_the_leader_is_lost_after_it_has_listed_its_queues() throws Exception {
+        node.get("/").is(200);
+        replicas.forEach(ApiNode::kill);
+        var wanted = new QueuePage.Wanted(new QueueKey("T", 0), new QueuePage.Start.Offset(0), false, 1);
+
+        var page = CompletableFuture.supplyAsync(
+                () -> new ClusterQueries(node.queries()).page("b", wanted), Thread::startVirtualThread);
+
+        assertThatThrownBy(() -> cluster.await(page)).hasMessageContaining("the leader is not responding");
+    }
+}
