@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /// VIP channel, which the Dashboard uses by default.
 ///
 /// `ofShards` is empty if all shards share the port of `broker-listen`. `spare` ports are for shards added later. `vip`
-/// has the numbers of the shards whose VIP port is not known to be used by another process.
+/// has the VIP ports of existing and later shards, except those that another process is known to use.
 record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     /// Distance between the ports of two shards, unless `group-ports` says otherwise.
     static final int STEP = 100;
@@ -37,15 +37,24 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
             throws ConfigException {
         check(first, values.get(Keys.SHARD_PORTS).orElse(List.of()), clients);
         var ofShards = ofShards(values, first, shards, others);
-        var open = ofShards.isEmpty() ? List.of(first) : ofShards;
+        var spare = spare(values, first, shards, ofShards, others);
+        if (!values.get(Keys.VIP_CHANNEL)) return new ClientPorts(ofShards, spare, List.of());
+        var all = new ArrayList<>(ofShards.isEmpty() ? List.of(first) : ofShards);
+        all.addAll(spare);
         var vip = new ArrayList<Vip>();
-        if (values.get(Keys.VIP_CHANNEL)) {
-            for (int shard = 0; shard < open.size(); shard++) {
-                int port = open.get(shard) - VIP_STEP;
-                if (port > 0 && !others.contains(port) && !open.contains(port)) vip.add(new Vip(port, shard));
-            }
+        for (int shard = 0; shard < all.size(); shard++) {
+            int port = all.get(shard) - VIP_STEP;
+            boolean isTaken =
+                    others.contains(port) || all.contains(port) || (shard >= shards && isUsualForAny(clients, port));
+            if (port > 0 && !isTaken) vip.add(new Vip(port, shard));
         }
-        return new ClientPorts(ofShards, spare(values, first, shards, ofShards, others), vip);
+        return new ClientPorts(ofShards, spare, vip);
+    }
+
+    /// True if a member with one of these first ports uses `port` by default, for an existing or a later shard.
+    private static boolean isUsualForAny(Set<Integer> firstPorts, int port) {
+        return firstPorts.stream()
+                .anyMatch(first -> usual(first, NodeConfig.MAX_SHARDS).contains(port));
     }
 
     /// What `group-ports` has more than it needs now, and then the usual ones.

@@ -62,7 +62,7 @@ public record ServerConfig(
         }
     }
 
-    /// An address for clients of one shard, by its number. If it is optional, the node also starts without it.
+    /// An address for clients of an existing or later shard, by its number. A node also starts without an optional one.
     public record ClientAddress(Address listen, int shard, boolean isOptional) {}
 
     /// `areAllowed`: operators may change the nodes of the cluster by this one. `isNew`: `members` does not name this

@@ -231,7 +231,12 @@ class ConfigurationTest {
     }
 
     private static List<String> clientPorts(ServerConfig config) {
+        return clientPorts(config, config.node().shards().size());
+    }
+
+    private static List<String> clientPorts(ServerConfig config, int shardCount) {
         return config.listening().more().stream()
+                .filter(port -> port.shard() < shardCount)
                 .map(port -> port.shard()
                         + (port.isOptional() ? " vip " : " ")
                         + port.listen().port())
@@ -245,6 +250,16 @@ class ConfigurationTest {
         assertThat(config.node().shardAddresses()).extracting(Address::port).containsExactly(10_911, 11_011, 11_111);
         assertThat(clientPorts(config))
                 .containsExactly("1 11011", "2 11111", "0 vip 10909", "1 vip 11009", "2 vip 11109");
+    }
+
+    @Test
+    void a_later_shard_has_a_vip_channel_unless_a_member_on_the_same_machine_will_need_the_port() throws Exception {
+        var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10914";
+        var first = server("mode", "raft", "members", members);
+        var second = server("mode", "raft", "members", members, "node", "n1", "broker-listen", "127.0.0.1:10913");
+
+        assertThat(clientPorts(first, 5)).endsWith("3 vip 11209", "4 vip 11309");
+        assertThat(clientPorts(second, 5)).containsExactly("1 11013", "2 11113");
     }
 
     @Test

@@ -25,8 +25,20 @@ public final class FreePort {
     public static int next() {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, END);
-            if (given.add(port) && claim(port) && isFree(port)) return port;
+            if (take(port)) return port;
         }
+    }
+
+    /// A client port whose VIP channel, 2 ports below, is free too.
+    public static int withVipChannel() {
+        while (true) {
+            int port = next();
+            if (take(port - 2)) return port;
+        }
+    }
+
+    private static boolean take(int port) {
+        return given.add(port) && claim(port) && isFree(port);
     }
 
     /// Test processes run side by side. Each keeps a lock on the port's byte of one file until it ends.

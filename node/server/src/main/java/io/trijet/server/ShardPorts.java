@@ -46,7 +46,7 @@ final class ShardPorts {
     }
 
     private Address listen(String shard, int number, Address address) throws IOException {
-        boolean hasPortEach = config.listening().more().stream().anyMatch(other -> other.shard() > 0);
+        boolean hasPortEach = config.listening().more().stream().anyMatch(other -> !other.isOptional());
         return listener.listen(
                 address,
                 (frame, connection) -> handler.handle(frame, connection, number),
@@ -55,8 +55,10 @@ final class ShardPorts {
 
     /// Of the other shards that the node starts with.
     void open(List<String> shards, Map<String, String> addresses) throws IOException {
-        for (var address : config.listening().more()) open(shards.get(address.shard()), address, addresses);
-        for (int number = config.node().shards().size(); number < shards.size(); number++)
+        int configuredCount = config.node().shards().size();
+        for (var address : config.listening().more())
+            if (address.shard() < configuredCount) open(shards.get(address.shard()), address, addresses);
+        for (int number = configuredCount; number < shards.size(); number++)
             openAdded(shards.get(number), number, addresses);
     }
 
@@ -67,6 +69,7 @@ final class ShardPorts {
         boolean isShared = port == config.node().addressOf(0).port();
         var address = new ServerConfig.ClientAddress(new Address(first.host(), port), number, false);
         if (!isShared) open(shard, address, addresses);
+        for (var vip : config.listening().more()) if (vip.shard() == number) open(shard, vip, addresses);
     }
 
     private void open(String shard, ServerConfig.ClientAddress address, Map<String, String> addresses)

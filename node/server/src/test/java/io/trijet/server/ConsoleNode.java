@@ -3,9 +3,11 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.broker.BrokerNode;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
+import io.trijet.environment.Environment;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,13 +62,17 @@ abstract class ConsoleNode {
 
     @BeforeEach
     void start() throws Exception {
-        flags.put("data", directory.resolve("data").toString());
+        flags.put("data", data().toString());
         flags.put("segment-size", "64MiB");
         for (var key : new String[] {"broker-listen", "member-listen", "namesrv-listen", "http-listen"})
             flags.putIfAbsent(key, "127.0.0.1:" + FreePort.next());
         var arguments = flags.entrySet().stream().map(flag -> "-D" + flag.getKey() + "=" + flag.getValue());
         assertThat(Main.run(Stream.concat(Stream.of("format"), arguments).toArray(String[]::new)))
                 .isZero();
+        launch();
+    }
+
+    private void launch() throws Exception {
         var values = Configuration.load(null, Map.of(), flags);
         var data = DataDirectoryCheck.of(values);
         disk = data.disk();
@@ -81,10 +88,35 @@ abstract class ConsoleNode {
 
     @AfterEach
     void stop() throws Exception {
+        closeNode();
+        client.close();
+    }
+
+    private void closeNode() throws IOException {
         socket.close();
         node.close();
         disk.close();
-        client.close();
+    }
+
+    /// Starts the node again on its data, with the current `flags`.
+    void restart() throws Exception {
+        closeNode();
+        launch();
+    }
+
+    Path data() {
+        return directory.resolve("data");
+    }
+
+    /// The running broker's environment, in which a test can cause faults.
+    Environment environment() throws ReflectiveOperationException {
+        var recovered = Node.class.getDeclaredMethod("recovered");
+        recovered.setAccessible(true);
+        return ((BrokerNode) recovered.invoke(node)).parts().environment();
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(assertion);
     }
 
     HttpRequest.Builder request(String path) {

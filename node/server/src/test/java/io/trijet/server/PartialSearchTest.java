@@ -3,7 +3,6 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.BrokerNode;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -90,9 +89,7 @@ class PartialSearchTest extends ConsoleNode {
 
     /// Leaves room for small requests only.
     private void exhaustMemory() throws ReflectiveOperationException {
-        var recovered = Node.class.getDeclaredMethod("recovered");
-        recovered.setAccessible(true);
-        var memory = ((BrokerNode) recovered.invoke(node)).parts().environment().memory();
+        var memory = environment().memory();
         memory.open(MemoryShare.REQUESTS).reserve(memory.limitBytes(MemoryShare.REQUESTS) - 2L * LARGE.length());
     }
 
