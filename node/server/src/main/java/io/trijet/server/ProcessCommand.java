@@ -17,9 +17,22 @@ final class ProcessCommand {
 
     private ProcessCommand() {}
 
+    private static List<String> own() throws IOException {
+        return Arrays.asList(Files.readString(OWN).split("\0", -1));
+    }
+
+    /// True if the option is on the command line itself, and not only in an argument file.
+    static boolean has(String option) throws IOException {
+        return own().stream().anyMatch(argument -> sets(argument, option));
+    }
+
+    private static boolean sets(String argument, String option) {
+        return argument.equals(option) || argument.startsWith(option + "=");
+    }
+
     /// The same program and options without `--watchdog`, set to end together with this process.
     static List<String> asChild() throws IOException {
-        var arguments = Arrays.asList(Files.readString(OWN).split("\0", -1));
+        var arguments = own();
         var java = ProcessHandle.current().info().command().orElse(arguments.getFirst());
         return asChild(java, arguments);
     }
@@ -29,7 +42,7 @@ final class ProcessCommand {
         var line = new ArrayList<String>();
         line.add(java);
         for (var argument : arguments.subList(1, arguments.size() - 1)) {
-            boolean isForParent = argument.equals(WATCHDOG) || argument.equals(STOP_WITH_PARENT);
+            boolean isForParent = sets(argument, WATCHDOG) || sets(argument, STOP_WITH_PARENT);
             if (!isForParent) line.add(argument);
         }
         line.add(STOP_WITH_PARENT);

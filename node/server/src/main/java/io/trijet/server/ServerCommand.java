@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,6 +136,9 @@ final class ServerCommand implements Callable<Integer> {
         var http = values.get(Keys.HTTP_LISTEN);
         if (http.port() == 0)
             throw new ConfigException("--watchdog needs a fixed port in http-listen, where it probes the node");
+        // The child would read the same file and start a child of its own, without end.
+        if (!ProcessCommand.has(ProcessCommand.WATCHDOG))
+            throw new ConfigException("--watchdog must be on the command line: move it out of the argument file");
         if (stopWithParent) leaveWithParent();
         var live = NodeUrl.of(values.get(TlsKeys.HTTP), http.host(), http.port(), "/health/live");
         return new ParentProcess(values.get(Keys.NODE).name(), ProcessCommand.asChild(), values.get(Keys.DATA), live)
@@ -150,9 +154,13 @@ final class ServerCommand implements Callable<Integer> {
         var audit = values.get(AccessKeys.AUDIT_FILE);
         if (audit.isPresent()) AuditFile.open(audit.get(), values.get(Keys.LOG_FORMAT));
         var failures = failures(config.data());
-        var node = open(config, data, failures);
-        leaveOnSignal(node, failures);
-        node.serve();
+        try {
+            serve(open(config, data, failures), failures);
+        } catch (RuntimeException e) {
+            // Without a recorded reason, the next run would attribute this exit to the disk.
+            failures.write(LastFailure.of(e, Instant.now()));
+            throw e;
+        }
         new CountDownLatch(1).await();
         return Exit.DONE;
     }
@@ -206,19 +214,28 @@ final class ServerCommand implements Callable<Integer> {
         Runtime.getRuntime().halt(Exit.INTERNAL);
     }
 
-    private static void leaveOnSignal(Node node, FailureFile failures) {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(
-                        () -> {
-                            LOG.info("node stopping");
-                            boolean drained = node.drain();
-                            if (drained) failures.clear();
-                            LOG.info("node stopped drained={}", drained);
-                            node.close();
-                            // Otherwise the JVM would report the signal (143) after a clean stop, too.
-                            if (drained) Runtime.getRuntime().halt(Exit.DONE);
-                        },
-                        "leave"));
+    /// The shutdown hook runs after a signal, but also when this method throws.
+    private static void serve(Node node, FailureFile failures) throws IOException {
+        var hasFailed = new AtomicBoolean();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(node, failures, hasFailed.get()), "leave"));
+        try {
+            node.serve();
+        } catch (IOException | RuntimeException | Error e) {
+            hasFailed.set(true);
+            throw e;
+        }
+    }
+
+    /// A node that has failed to start drains too, but keeps its exit code and its last failure.
+    private static void leave(Node node, FailureFile failures, boolean hasFailed) {
+        LOG.info("node stopping");
+        boolean drained = node.drain();
+        boolean isClean = drained && !hasFailed;
+        if (isClean) failures.clear();
+        LOG.info("node stopped drained={}", drained);
+        node.close();
+        // Otherwise the JVM would report the signal (143) after a clean stop, too.
+        if (isClean) Runtime.getRuntime().halt(Exit.DONE);
     }
 
     private static void leaveWithParent() {

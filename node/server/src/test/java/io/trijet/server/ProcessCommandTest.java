@@ -43,4 +43,10 @@ final class ProcessCommandTest {
                 .startsWith(ProcessHandle.current().info().command().orElseThrow())
                 .endsWith("--stop-with-parent");
     }
+
+    @Test
+    void the_parents_options_are_removed_also_if_they_have_a_value() {
+        var own = List.of("java", "Main", "server", "--watchdog=true", "--stop-with-parent=false", "");
+        assertThat(ProcessCommand.asChild("java", own)).containsExactly("java", "Main", "server", "--stop-with-parent");
+    }
 }
