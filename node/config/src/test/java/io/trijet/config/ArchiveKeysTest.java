@@ -129,4 +129,12 @@ final class ArchiveKeysTest {
     void other_places_are_rejected_with_the_expected_form(String place) {
         assertThatThrownBy(() -> settings("archive", place)).hasMessageContaining("expected s3://BUCKET/PREFIX");
     }
+
+    @Test
+    void the_location_that_nodes_compare_has_no_final_slash() throws Exception {
+        for (var written : List.of("s3://audits/trijet", "s3://audits/trijet/")) {
+            var values = Configuration.of("node.conf", Map.of("archive", written), Map.of(), Map.of());
+            assertThat(new ChangedConfiguration(values).archiveLocation()).isEqualTo("s3://audits/trijet");
+        }
+    }
 }

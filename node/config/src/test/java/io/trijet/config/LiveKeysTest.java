@@ -90,4 +90,13 @@ final class LiveKeysTest {
         assertThat(SiteKeys.all().stream().filter(Key::isLive).map(Key::name))
                 .containsExactlyElementsOf(SiteSettings.LIVE_KEYS);
     }
+
+    @Test
+    void a_key_is_found_by_its_alias_unless_it_needs_a_restart() throws Exception {
+        var reader = new ChangedConfiguration(file(Map.of()));
+
+        assertThat(reader.key("fileReservedTime")).isEqualTo("retention");
+        assertThatThrownBy(() -> reader.key("data")).hasMessageContaining("restart the node");
+        assertThatThrownBy(() -> reader.key("retenton")).hasMessageContaining("did you mean 'retention'");
+    }
 }

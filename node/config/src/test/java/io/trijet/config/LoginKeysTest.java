@@ -91,4 +91,17 @@ final class LoginKeysTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(line.substring(0, line.indexOf(' ')));
     }
+
+    @Test
+    void only_nodes_with_the_same_cluster_secret_have_the_same_session_key() throws Exception {
+        var file = Files.createFile(
+                directory.resolve("secret"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        var line = "secret-file = " + Files.writeString(file, "the secret of one cluster");
+        var key = login(line).key();
+        assertThat(login(line).key()).isEqualTo(key);
+
+        Files.writeString(file, "the secret of another cluster");
+        assertThat(login(line).key()).isNotEqualTo(key);
+    }
 }

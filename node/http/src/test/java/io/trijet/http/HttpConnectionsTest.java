@@ -3,10 +3,13 @@ package io.trijet.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helidon.common.buffers.BufferData;
 import io.helidon.http.Method;
 import io.helidon.http.PathMatchers;
 import io.helidon.webserver.WebServer;
+import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.spi.ServerConnectionSelector;
 import io.trijet.http.HttpConnections.Limits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +21,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,12 +44,17 @@ class HttpConnectionsTest {
     private int port;
 
     private void start(Limits limits) {
+        start(limits, _ -> {});
+    }
+
+    private void start(Limits limits, Consumer<WebServerConfig.Builder> overrides) {
         var builder = WebServer.builder()
                 .address(InetAddress.getLoopbackAddress())
                 .port(0)
                 .shutdownHook(false)
                 .routing(this::routes);
         open.add(HttpConnections.of(builder, limits, closed::release));
+        overrides.accept(builder);
         var server = builder.build().start();
         open.add(server::stop);
         port = server.port();
@@ -234,5 +244,27 @@ class HttpConnectionsTest {
         start(new Limits(10, LONG, LONG, LONG, 1));
         assertThat(receive(say(bytes), "never")).isEmpty();
         assertThat(closed.availablePermits()).isZero();
+    }
+
+    @Test
+    @Tag("long")
+    void the_librarys_own_idle_check_sees_how_long_a_connection_was_idle() throws Exception {
+        start(
+                new Limits(10, LONG, LONG, LONG, 1),
+                server -> server.idleConnectionTimeout(SHORT).idleConnectionPeriod(SHORT));
+
+        assertThat(say("").getInputStream().read()).isNegative();
+        assertThat(closed.availablePermits()).isZero();
+    }
+
+    @Test
+    void the_protocol_is_identified_by_a_request_line_of_any_length() {
+        try (var connections = HttpConnections.of(WebServer.builder(), Limits.standard(1), closed::release)) {
+            assertThat(connections.bytesToIdentifyConnection()).isZero();
+            assertThat(connections.supports(BufferData.create(WHOLE)))
+                    .isEqualTo(ServerConnectionSelector.Support.SUPPORTED);
+            assertThat(connections.supports(BufferData.create("PRI * HTTP/2.0\r\n")))
+                    .isEqualTo(ServerConnectionSelector.Support.UNSUPPORTED);
+        }
     }
 }

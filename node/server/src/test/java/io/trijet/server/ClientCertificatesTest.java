@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,6 +150,24 @@ final class ClientCertificatesTest {
             assertThat(response(anonymous(), node.grpcAddress(), REMOTING, 4096))
                     .contains("preface")
                     .doesNotContain("broker-a");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void without_a_configured_certificate_the_grpc_port_shows_one_that_names_the_load_balancer() throws Exception {
+        var trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        try (var node = GrpcNode.start(directory, Map.of("public-host", "127.0.0.10"));
+                var socket = (SSLSocket) trusting.getSocketFactory()
+                        .createSocket(
+                                node.grpcAddress().host(), node.grpcAddress().port())) {
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+            var shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+
+            assertThat(shown.getSubjectAlternativeNames())
+                    .map(name -> String.valueOf(name.get(1)))
+                    .contains("127.0.0.10", "127.0.0.1");
         }
     }
 }

@@ -9,12 +9,16 @@ import io.trijet.runtime.Exit;
 import io.trijet.runtime.FileDisk;
 import io.trijet.runtime.FreePort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +30,7 @@ import java.util.concurrent.Executors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,17 +45,22 @@ class FormingTest {
     private final ExecutorService starts = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Path> files = new ArrayList<>();
     private final List<Integer> httpPorts = new ArrayList<>();
+    private final List<Integer> brokerPorts = new ArrayList<>();
+    private final List<String> members = new ArrayList<>();
     private final Map<Integer, Running> running = new LinkedHashMap<>();
 
     private record Running(Node node, FileDisk disk) {}
 
     @BeforeEach
     void configure() throws Exception {
-        var members = new ArrayList<String>();
         for (int i = 0; i < COUNT; i++) members.add("n" + i + "@127.0.0.1:" + FreePort.next());
-        for (int i = 0; i < COUNT; i++) {
-            httpPorts.add(FreePort.next());
-            files.add(Files.writeString(directory.resolve("n" + i + ".conf"), """
+        for (int i = 0; i < COUNT; i++) writeConfiguration(i);
+    }
+
+    private void writeConfiguration(int i) throws IOException {
+        httpPorts.add(FreePort.next());
+        brokerPorts.add(FreePort.next());
+        files.add(Files.writeString(directory.resolve("n" + i + ".conf"), """
                     node = n%d
                     mode = raft
                     members = %s
@@ -62,8 +72,7 @@ class FormingTest {
                     http-listen = 127.0.0.1:%d
                     segment-size = 16MiB
                     """.formatted(
-                            i, String.join(",", members), data(i), FreePort.next(), httpPorts.get(i))));
-        }
+                        i, String.join(",", members), data(i), brokerPorts.get(i), httpPorts.get(i))));
     }
 
     @AfterEach
@@ -150,6 +159,49 @@ class FormingTest {
         format(1);
         startAll(1);
         awaitReady(1);
+    }
+
+    private void form() {
+        for (int i = 0; i < COUNT; i++) format(i);
+        startAll(0, 1, 2);
+        for (int i = 0; i < COUNT; i++) awaitReady(i);
+    }
+
+    @Test
+    @Tag("long")
+    void a_node_that_is_not_among_the_members_asks_to_join_and_becomes_ready() throws Exception {
+        form();
+        writeConfiguration(COUNT);
+        Files.writeString(
+                files.getLast(),
+                "join = auto\nmember-address = 127.0.0.1:" + FreePort.next(),
+                StandardOpenOption.APPEND);
+        format(COUNT);
+
+        startAll(COUNT);
+
+        awaitReady(COUNT);
+    }
+
+    @Test
+    @Tag("long")
+    void a_node_refuses_clients_until_it_has_a_quorum_again() throws Exception {
+        form();
+        stop(1);
+        stop(2);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !acceptsClients(0));
+
+        startAll(1);
+
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> acceptsClients(0));
+    }
+
+    private boolean acceptsClients(int node) throws IOException {
+        try (var _ = new Socket(InetAddress.getLoopbackAddress(), brokerPorts.get(node))) {
+            return true;
+        } catch (SocketException _) {
+            return false;
+        }
     }
 
     @Test

@@ -149,4 +149,15 @@ final class BucketStoreTest {
             assertThat(store.put("1", new Zeros(1_100_000))).isEqualTo(1_099_999);
         }
     }
+
+    @Test
+    void a_store_with_a_nodes_defaults_reaches_its_endpoint() throws Exception {
+        Loopback.isolateSdk();
+        try (var storage = new MockAws(false);
+                var store = new BucketStore(bucket(storage.endpoint("127.0.0.1"), Addressing.PATH, List.of()))) {
+            store.delete("1");
+
+            assertThat(storage.requests).extracting(request -> request.path()).containsExactly("/audits/test/1");
+        }
+    }
 }

@@ -13,10 +13,14 @@ final class Loopback implements DnsResolver {
     private Loopback() {}
 
     static BucketStore open(Bucket bucket, Map<String, String> environment, Duration uploadTimeout) {
+        isolateSdk();
+        return new BucketStore(bucket, environment, new Loopback(), uploadTimeout);
+    }
+
+    static void isolateSdk() {
         System.setProperty("aws.disableEc2Metadata", "true");
         System.setProperty("aws.configFile", "target/no-profiles");
         System.setProperty("aws.sharedCredentialsFile", "target/no-profiles");
-        return new BucketStore(bucket, environment, new Loopback(), uploadTimeout);
     }
 
     static BucketStore open(Bucket bucket) {
