@@ -7,8 +7,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /// Reads optional fields of a request's body. A value of the wrong type is rejected, because treating it as omitted
-/// would
-/// make a change that the caller did not request. Numbers and Booleans may be quoted, and `null` means omitted.
+/// would make a change that the caller did not request. Numbers and Booleans may be quoted; `null` means omitted.
 final class JsonFields {
     private JsonFields() {}
 
