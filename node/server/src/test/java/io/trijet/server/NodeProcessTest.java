@@ -193,7 +193,8 @@ class NodeProcessTest {
     void start_after_an_unexpected_exception_reports_it_and_does_not_blame_the_disk() throws Exception {
         format();
         var checkpoints = Files.createDirectories(directory.resolve("data/group-0/checkpoints"));
-        var stray = Files.createFile(checkpoints.resolve("stray"));
+        var beyondLong = "9".repeat(20);
+        var stray = Files.createFile(checkpoints.resolve(beyondLong));
         assertThat(exitOf(run("server"))).as(said("server")).isEqualTo(70);
         Files.delete(stray);
 
@@ -201,7 +202,7 @@ class NodeProcessTest {
 
         awaitLogged("node started");
         assertThat(LastFailure.in(directory.resolve("data")).orElseThrow().warning())
-                .contains("stray")
+                .contains(beyondLong)
                 .doesNotContain("disk");
     }
 

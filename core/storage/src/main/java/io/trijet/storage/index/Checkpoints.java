@@ -66,7 +66,7 @@ public final class Checkpoints {
     }
 
     private void openAll() throws IOException {
-        for (var name : disk.names()) {
+        for (var name : RunFile.namesIn(disk)) {
             sequence = Math.max(sequence, Long.parseLong(name));
             var content = read(disk, name, context.tuning());
             if (content.isPresent()) {
@@ -137,7 +137,7 @@ public final class Checkpoints {
     public static Optional<MemorySegment> latestIn(Disk shard) throws IOException {
         if (!shard.hasDirectory(DIRECTORY)) return Optional.empty();
         var disk = shard.directory(DIRECTORY);
-        return disk.names().reversed().stream()
+        return RunFile.namesIn(disk).reversed().stream()
                 .flatMap(name -> read(disk, name, Tuning.STANDARD).stream())
                 .findFirst()
                 .map(content -> content.asSlice(HEADER_BYTES));

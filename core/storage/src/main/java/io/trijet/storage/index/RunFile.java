@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -190,6 +191,11 @@ final class RunFile {
     static String name(long sequence) {
         var digits = Long.toString(sequence);
         return "0".repeat(20 - digits.length()) + digits;
+    }
+
+    /// Returns the numbered files in order, without any that another program left in the directory.
+    static List<String> namesIn(Disk disk) throws IOException {
+        return disk.names().stream().filter(name -> name.matches("[0-9]{20}")).toList();
     }
 
     static int checksum(MemorySegment bytes) {

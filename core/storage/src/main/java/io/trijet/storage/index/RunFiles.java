@@ -64,7 +64,7 @@ final class RunFiles implements AutoCloseable {
         var dropped = new ArrayList<String>();
         disk.delete(DRAFT);
         disk.delete(NEXT);
-        var names = disk.names();
+        var names = RunFile.namesIn(disk);
         for (int i = 0; i < names.size(); i++) {
             boolean isFsynced = i < names.size() - MAX_UNSYNCED;
             var run = dropped.isEmpty()

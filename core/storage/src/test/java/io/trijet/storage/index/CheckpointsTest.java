@@ -55,6 +55,16 @@ final class CheckpointsTest {
     }
 
     @Test
+    void a_file_of_another_program_is_left_alone() throws IOException {
+        assertThat(save(open(), 10)).isTrue();
+        settle();
+        directory().replace("0.bak", MemorySegment.ofArray(new byte[8]));
+
+        assertIsAt(open(), 10);
+        assertThat(directory().names()).contains("0.bak");
+    }
+
+    @Test
     void a_checkpoint_that_finds_no_room_is_put_off_and_the_one_before_still_counts() throws IOException {
         var checkpoints = open();
         assertThat(save(checkpoints, 10)).isTrue();

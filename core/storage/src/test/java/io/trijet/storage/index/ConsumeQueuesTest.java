@@ -12,6 +12,7 @@ import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -229,6 +230,17 @@ final class ConsumeQueuesTest {
         assertThat(again.position()).isZero();
         feed(again, 75);
         assertHolds(again, 0, 75);
+    }
+
+    @Test
+    void a_file_of_another_program_drops_no_run() throws IOException {
+        feed(open(), 57);
+        node.kill();
+        node.start();
+        node.disk().directory("group-0").directory("queues").replace("0.bak", MemorySegment.ofArray(new byte[8]));
+
+        assertHolds(open(), 0, 50);
+        assertThat(node.meter().count(StorageMetric.INDEX_RUNS_DROPPED)).isZero();
     }
 
     @Test
