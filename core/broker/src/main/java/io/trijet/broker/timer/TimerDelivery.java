@@ -54,7 +54,7 @@ public final class TimerDelivery implements Feature {
     private long leadership;
     private boolean isWoken;
     private boolean isWorking;
-    /// How long it waits for what does not announce itself: longer each time.
+    /// The backoff for changes without a notification. It doubles until a message is delivered or none is due.
     private long patienceMillis = SHORTEST_WAIT_MILLIS;
 
     public TimerDelivery(
@@ -158,6 +158,7 @@ public final class TimerDelivery implements Feature {
 
     private boolean deliver(MessageDraft message) {
         if (!writer.append(message, AppendListener.NOBODY)) return false;
+        patienceMillis = SHORTEST_WAIT_MILLIS;
         context.meter().add(BrokerMetric.DELAYED_DELIVERED, 1);
         if (!WaitingMessage.isTopic(message.topic())) traffic.delivered(message.topic(), writer.size(message));
         return true;

@@ -17,6 +17,7 @@ import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.timer.DelayLevels;
@@ -60,6 +61,20 @@ final class DelayedMessagesTest {
 
     private static List<String> texts(ConsumerWorld world) {
         return delivered(world).stream().map(ConsumerWorld::text).toList();
+    }
+
+    @Test
+    void a_backlog_is_delivered_at_the_pace_of_the_log_while_appends_are_at_their_limit() {
+        var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, 1);
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3, _ -> limits);
+        world.createTopic("T", 1);
+        world.settle();
+        long due = world.world.nanos() + 5 * SECOND;
+        for (int i = 0; i < 40; i++) world.send("T", 0, "m" + i, delay((due - world.world.nanos()) / MILLI));
+
+        world.world.runUntil(due + SECOND);
+
+        assertThat(texts(world)).hasSize(40);
     }
 
     @Test
