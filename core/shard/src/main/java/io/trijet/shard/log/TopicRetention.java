@@ -16,6 +16,7 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.TopicStarts;
 import io.trijet.storage.kept.KeptArchive;
+import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
@@ -241,6 +242,7 @@ public final class TopicRetention {
             end = pastExpiredFile(end, keepMillis);
             if (end > begin(topic)) found.put(topic, end);
         } catch (CorruptRecordException e) {
+            if (e instanceof ArchivedRecordException archived && archived.isOnItsWay()) return;
             logger.warn(
                     "retention of a topic is blocked by a corrupt record: {} topic={} node={}",
                     e.getMessage(),
