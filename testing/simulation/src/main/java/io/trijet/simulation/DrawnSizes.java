@@ -41,6 +41,8 @@ final class DrawnSizes {
 
     /// Returns a size that changes how work is done, from `min` to `usual`.
     long size(NodeId machine, String name, long min, long usual) {
+        // One sparse index entry per line can fill a heap of 1 MiB, after which a node rightly rejects new queues.
+        if (faults.contains(Fault.SMALL_HEAPS) && name.equals("TablePages.LINES")) return usual;
         return faults.contains(Fault.SMALL_SIZES) ? draw(machine, name, min, usual) : usual;
     }
 

@@ -35,12 +35,19 @@ final class IdleLog {
             member.release();
             member.start();
         }
-        demands.demand("the cluster starts once more", SEND_NANOS, () -> cluster.isWhole() && leaderEnd() > 0);
+        demands.demand("the cluster starts once more", SEND_NANOS, () -> cluster.isWhole() && hasLoadedSettings());
         var limits = entitlement.settled();
         demandDeletion(limits);
         burst();
         demandDeletion(limits);
         cluster.situations().met(Situation.IDLE_LOG_DELETED);
+    }
+
+    private boolean hasLoadedSettings() {
+        return cluster.leader()
+                .flatMap(SimulatedMember::broker)
+                .filter(broker -> broker.view().serving())
+                .isPresent();
     }
 
     private void burst() {

@@ -100,9 +100,10 @@ final class ScenarioCluster {
                 () -> cluster.isWhole() && cluster.members().stream().allMatch(ScenarioCluster::isReady));
     }
 
-    /// A node that has just started closes its clients' connections until it knows the current users.
+    /// A node that has just started closes its clients' connections until it has read its log and knows the users.
     private static boolean isReady(SimulatedMember member) {
         return member.letsIn()
+                && member.broker().orElseThrow().view().serving()
                 && member.broker().orElseThrow().access().tooEarly().isEmpty();
     }
 
