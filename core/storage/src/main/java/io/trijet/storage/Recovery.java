@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// mark that no torn write explains (`BrokenTail`) is cut off too, and noted as lost.
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-    private static final Tunable CHUNK_BYTES = new Tunable("Recovery.CHUNK_BYTES", 1 << 18, 512);
+    private static final Tunable CHUNK_BYTES = new Tunable("Recovery.CHUNK_BYTES", 1 << 18, 4096);
     private static final int MIN_VOID_BYTES = 1 << 20;
 
     /// A recovered log: it is durable up to `end`, with zeros after it. `corruptRanges` were left in place.
@@ -45,7 +45,8 @@ final class Recovery {
             LogHistory history,
             DurableMark mark,
             RecoveryNotes notes) {
-        chunkBytes = context.tuned(CHUNK_BYTES);
+        // Whole pages, which `wipeBehind` relies on.
+        chunkBytes = (int) SectorSalvage.pageEnd(context.tuned(CHUNK_BYTES));
         this.context = context;
         this.disk = disk;
         this.config = config;
