@@ -25,10 +25,11 @@ final class Convergence {
         this.cluster = cluster;
     }
 
-    /// Every leader of a shard has looked, and found no half message without a decision.
+    /// No leader has a half message without a decision, and the gauges agree. They lag behind a leadership change.
     boolean nothingIsPending() {
         return cluster.shards().stream()
                         .allMatch(name -> cluster.leader(name)
+                                .filter(leader -> !leader.replicas().hasPendingTransactions(name))
                                 .flatMap(leader -> leader.replicas().positions(name))
                                 .filter(shard -> shard.indexedEnd() >= shard.end())
                                 .isPresent())

@@ -39,6 +39,10 @@ final class ReplicaReader {
         return probe(shard, ReplicaProbe::positions);
     }
 
+    boolean hasPendingTransactions(String shard) {
+        return probe(shard, ReplicaProbe::pendingTransactionCount).orElse(0L) > 0;
+    }
+
     private <T> Optional<T> probe(String shard, Function<ReplicaProbe, T> reader) {
         var probe = member.broker().flatMap(broker -> broker.probe(shard));
         return probe.map(found -> member.machine().lane(shard).read(() -> reader.apply(found)));

@@ -31,6 +31,11 @@ public final class ReplicaProbe {
                 parts.indexer().position());
     }
 
+    /// The number of indexed half messages without a decision.
+    public long pendingTransactionCount() {
+        return services.storage().transactions().count();
+    }
+
     public ShardView view() {
         return new ShardView(
                 services.context().name(),
