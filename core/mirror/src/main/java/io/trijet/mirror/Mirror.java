@@ -70,10 +70,12 @@ public final class Mirror {
         this.listener = listener;
         startedMillis = timer.wallMillis();
         var group = Names.MIRROR_GROUP_PREFIX + options.name;
+        var sourceCalls = new SiteCalls(OffsetQueryRetries.around(source, timer));
+        var destinationCalls = new SiteCalls(OffsetQueryRetries.around(destination, timer));
         var parts = new MirrorParts(
                 options.name,
-                new SiteQueues(new SiteCalls(source), group, new SharedPages(tuning), tuning),
-                new SiteQueues(new SiteCalls(destination), group + "-target", new SharedPages(tuning), tuning),
+                new SiteQueues(sourceCalls, group, new SharedPages(tuning), tuning),
+                new SiteQueues(destinationCalls, group + "-target", new SharedPages(tuning), tuning),
                 timer,
                 listener::note,
                 tuning);
