@@ -102,6 +102,34 @@ final class KeptPromotionTest {
         assertThat(read(first)).isEqualTo(entries);
     }
 
+    /// A file takes 20 seconds to fetch, and the leader writes one every 10.
+    @Test
+    void a_replica_becomes_complete_although_kept_files_appear_faster_than_it_fetches_them() {
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.createTopic("logs", 1);
+        world.world.runFor(2 * SECOND);
+        second.kill();
+        var body = "e".repeat(1_500);
+        var entries = new ArrayList<>(write(first, body, 14));
+        world.world.runFor(60 * SECOND);
+
+        second.start();
+        for (int round = 0; round < 40; round++) {
+            entries.addAll(write(first, body + round, 1));
+            world.world.runFor(3 * SECOND);
+        }
+
+        assertThat(second.machine().meter().count(ReplicationMetric.KEPT_FILES_TAKEN))
+                .isPositive();
+        assertThat(second.machine()
+                        .disk()
+                        .directory("group-0")
+                        .directory("kept")
+                        .names())
+                .doesNotContain("incomplete");
+        assertThat(read(second)).isEqualTo(entries);
+    }
+
     /// An interrupted promotion is taken up by the node itself, which tries in rounds.
     @Test
     void it_does_not_lead_before_it_has_them_however_many_rounds_that_takes() {

@@ -207,7 +207,7 @@ public final class KeptFetch {
                 continue;
             now.turn = turn;
             long term = parts.store().remembered().term();
-            context.send(now.asked, new FetchKept(term, now.link, kept.ask(point(now), now.range.to())));
+            context.send(now.asked, new FetchKept(term, now.link, kept.ask(requestedPoint(now), now.range.to())));
             return;
         }
         if (now.isRepair()) rest(now, nowNanos);
@@ -219,6 +219,14 @@ public final class KeptFetch {
         if (!(leadership.get() instanceof Leadership.Following(long _, var leader))) return false;
         int version = leader.map(parts.channel()::versionOf).orElse(0);
         return version > 0 && version < MemberCodec.WITH_KEPT;
+    }
+
+    /// Once a new replica's files reach its log, it asks only for the confirmation that they are complete. Later
+    /// records are in that log, and under load their files can appear faster than they are fetched.
+    private KeptPoint requestedPoint(Wanted now) {
+        var point = point(now);
+        boolean needsFiles = now.isRepair() || point.end() < now.range.to();
+        return needsFiles ? point : new KeptPoint(Long.MAX_VALUE, point.record(), point.crc());
     }
 
     /// Repairs begin where the damage does. The last record proves in any case that both logs are the same.
