@@ -80,6 +80,7 @@ final class QueueReader {
     }
 
     private void goOn(Frame frame) {
+        tries = 0;
         next = SimulatedConsumer.number(frame, "nextBeginOffset");
         start();
     }
