@@ -47,8 +47,11 @@ final class PoppingConsumer extends SimulatedApplication {
 
     @Override
     void next() {
+        next(anyGroup());
+    }
+
+    private void next(String broker) {
         if (hasEnded()) return;
-        var broker = anyGroup();
         var leader = router.leader(broker);
         if (leader.isEmpty()) {
             later();
@@ -77,11 +80,11 @@ final class PoppingConsumer extends SimulatedApplication {
                     invisibleMillis * RunPlan.MILLI,
                     !(reply instanceof SimulatedClient.Reply.Lost),
                     messages.stream().map(Popped::given).toList()));
-            heard(leader, reply, messages);
+            heard(broker, leader, reply, messages);
         });
     }
 
-    private void heard(SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
+    private void heard(String broker, SimulatedMember leader, SimulatedClient.Reply reply, List<Popped> messages) {
         isOverloaded = reply instanceof SimulatedClient.Reply.Answered(var response)
                 && response.code() == ResponseCode.SYSTEM_BUSY
                 && String.valueOf(response.remark()).startsWith("[OVERLOAD]");
@@ -91,9 +94,10 @@ final class PoppingConsumer extends SimulatedApplication {
                 busyNanos = world.nanos();
                 count(messages);
                 if (group.acknowledges()) use(leader, messages);
-                // A filter may leave one message for each pop, of thousands.
-                boolean hurries = isFinishing && group.acknowledges();
-                world.after(chance.nextLong(hurries ? PAUSE_NANOS / 10 : PAUSE_NANOS), this::next);
+                // A filter or a low limit may leave one message for each pop, of thousands.
+                if (isFinishing && group.acknowledges())
+                    world.after(chance.nextLong(PAUSE_NANOS / 10), () -> next(broker));
+                else world.after(chance.nextLong(PAUSE_NANOS), this::next);
             }
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.POLLING_TIMEOUT -> world.after(chance.nextLong(PAUSE_NANOS), this::next);

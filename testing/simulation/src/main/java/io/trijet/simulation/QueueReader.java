@@ -69,6 +69,8 @@ final class QueueReader {
                 else if (next < SimulatedConsumer.number(frame, "maxOffset")) again("offset " + next + " is damaged");
                 else whenDone.accept("");
             }
+            // Readers of other queues use up the limit while they wait for the archive. The caller has a deadline.
+            case ResponseCode.POLLING_FULL -> caller.cluster().world().after(AGAIN_NANOS, this::start);
             default -> again("code " + frame.code() + " " + frame.remark());
         }
     }
@@ -80,7 +82,6 @@ final class QueueReader {
     }
 
     private void goOn(Frame frame) {
-        tries = 0;
         next = SimulatedConsumer.number(frame, "nextBeginOffset");
         start();
     }

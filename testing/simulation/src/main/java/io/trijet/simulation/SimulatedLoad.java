@@ -8,7 +8,6 @@ import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.TransactionsEndAsDecided;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.world.SimulatedArchive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +123,6 @@ final class SimulatedLoad {
 
         pops.finish();
         if (!delayed.isEmpty()) world.runUntil(deliveredNanos);
-        // Each failed read of the archive costs seconds, so no deadline holds for an archived backlog until it works.
-        cluster.theArchive().ifPresent(SimulatedArchive::heal);
         demands.demand("every popped message is done", FINISH_NANOS, pops::areDone);
         long now = world.nanos();
         // Their offsets may count messages that were lost.
