@@ -44,10 +44,15 @@ final class CurlSessionTest {
     }
 
     private static void requireAllThere(JsonNode verdict, long acknowledged) {
+        requireAllThere(verdict, acknowledged, 0);
+    }
+
+    /// Each retry, such as after an election, may have stored its message again.
+    private static void requireAllThere(JsonNode verdict, long acknowledged, long retries) {
         assertThat(verdict.path("acknowledged").asLong()).as(verdict.toString()).isEqualTo(acknowledged);
         assertThat(verdict.path("found").asLong()).isEqualTo(acknowledged);
         assertThat(verdict.path("lost").asLong(-1)).isZero();
-        assertThat(verdict.path("duplicated").asLong(-1)).isZero();
+        assertThat(verdict.path("duplicated").asLong(-1)).as(verdict.toString()).isBetween(0L, retries);
         assertThat(verdict.path("outOfOrder").asLong(-1)).isZero();
         assertThat(verdict.path("replicasIdentical").asBoolean())
                 .as(verdict.toString())
@@ -114,7 +119,9 @@ final class CurlSessionTest {
             assertThat(started.path("started").size()).isEqualTo(2);
             assertThat(started.path("next").asString("")).contains("startSlave").contains("majority");
             assertThat(curl.level14("startSlave").path("started").size()).isEqualTo(1);
-            requireAllSent(curl.level14("sendMessage?count=1000"), 1_000);
+            var first = curl.level14("sendMessage?count=1000");
+            requireAllSent(first, 1_000);
+            long retries = first.path("retries").asLong(-1);
             var progress = curl.level14("syncProgress").path("groups").path(0);
             var master = progress.path("leader").asString("");
             assertThat(progress.path("replicas").size()).isEqualTo(3);
@@ -122,14 +129,15 @@ final class CurlSessionTest {
             assertThat(curl.level14("stopMaster").path("stopped").asString("")).isEqualTo(master);
             var status = curl.level14("leaderStatus");
             requireAutomaticSwitch(status, master);
-            requireAllThere(curl.level14("verifyData"), 1_000);
-            assertThat(curl.level14("sendMessage?count=200")
-                            .path("acknowledged")
-                            .asLong())
-                    .isEqualTo(200);
+            requireAllThere(curl.level14("verifyData"), 1_000, retries);
+            var second = curl.level14("sendMessage?count=200");
+            assertThat(second.path("acknowledged").asLong()).isEqualTo(200);
             assertThat(curl.level14("startSlave").path("started").path(0).asString(""))
                     .isEqualTo(master);
-            requireAllThere(curl.level14("verifyData"), 1_200);
+            requireAllThere(
+                    curl.level14("verifyData"),
+                    1_200,
+                    retries + second.path("retries").asLong(-1));
             assertThat(curl.rejected("promote?node=" + master, 409).path("hint").asString(""))
                     .contains("leader transfer");
             assertThat(curl.level14("transfer?node=" + master).path("leader").asString(""))

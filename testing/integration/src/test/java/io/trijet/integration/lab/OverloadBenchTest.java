@@ -59,7 +59,7 @@ final class OverloadBenchTest {
 
     private JsonNode run(String arguments) throws Exception {
         Programs.useBuild();
-        var line = "-o json --warmup 0 --seconds 2 --factors 10 --window 64"
+        var line = "-o json --warmup 3 --seconds 2 --factors 10 --window 64"
                 + arguments.replaceAll(" --(warmup|seconds|factors|window) \\S+", "");
         var words = new ArrayList<>(List.of(line.split(" ", -1)));
         words.add("--data=" + directory);
