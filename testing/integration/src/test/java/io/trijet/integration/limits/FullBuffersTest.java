@@ -5,6 +5,7 @@ import static io.trijet.integration.cluster.TestCluster.await;
 import static io.trijet.integration.limits.LoadedNode.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +33,10 @@ final class FullBuffersTest {
     void a_node_with_ten_thousand_connections_outlasts_all_of_its_buffers_being_full(
             String loops, @TempDir Path directory) throws Exception {
         var tls = new TlsSockets(directory);
-        try (var cluster =
-                        DefaultCluster.start(tls.permittedIn(TestCluster.raft().with("loops", loops)));
+        // Only the optimizing compiler uses the processor's AES instructions, which TLS between members needs at this
+        // load.
+        var setup = TestCluster.raft().with("loops", loops).startedBy(Programs.node(DefaultCluster.OPTIMIZING));
+        try (var cluster = DefaultCluster.start(tls.permittedIn(setup));
                 var node = new LoadedNode(cluster)) {
             var copied = node.fill(node.topic(), 32, LoadedNode.COPIED_BYTES);
             var large = node.fill(node.topic(), 70, MIB);
