@@ -34,6 +34,7 @@ final class ApiCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STEP = Duration.ofMillis(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final int CLIENT_PORTS_END = 13_000;
 
     private final World world = new World(1);
     private final SimulatedNetwork network = new SimulatedNetwork(world);
@@ -71,13 +72,21 @@ final class ApiCluster implements AutoCloseable {
                         .mapToObj(i -> "n" + i + "@" + host(i) + ":10912")
                         .collect(Collectors.joining(",")));
         flags.put("broker-listen", host(number) + ":10911");
-        flags.put("http-listen", "127.0.0.1:" + FreePort.next());
+        flags.put("http-listen", "127.0.0.1:" + httpPort());
         flags.put("add-broker-names-after", "0s");
         for (var setting : settings) {
             var parts = setting.replace("n" + number + ":", "").split("=", 2);
             if (!parts[0].contains(":")) flags.put(parts[0], parts[1]);
         }
         return flags;
+    }
+
+    /// The simulated client ports are free on this machine, but a node would give one up for its HTTP port.
+    private static int httpPort() {
+        return IntStream.generate(FreePort::next)
+                .filter(port -> port >= CLIENT_PORTS_END)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String host(int number) {
