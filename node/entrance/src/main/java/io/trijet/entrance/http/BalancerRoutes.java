@@ -22,6 +22,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     private static final int AVOIDED = 404;
 
     private static final int VIP_STEP = 2;
+    private static final String VIP_SUFFIX = "-vip";
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]", "[0:0:0:0:0:0:0:0]");
 
     /// `reason` is empty with status 200.
@@ -76,6 +77,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
                     .ifPresent(listen ->
                             ports.add(new BalancerTargets.Port(name, "", listen.port(), reached(listen, node))));
         for (int number = 0; number < Math.max(1, node.addresses().size()); number++) addBroker(number, node, ports);
+        removeConflictingVipPorts(ports);
         return new BalancerTargets(
                 node.self().name(),
                 node.members().stream().map(member -> member.node().name()).toList(),
@@ -97,7 +99,16 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
         for (var vip : listening.more())
             if (vip.isOptional() && vip.shard() == number)
                 ports.add(new BalancerTargets.Port(
-                        name + "-vip", brokerName, publicPort - VIP_STEP, reached(vip.listen(), node)));
+                        name + VIP_SUFFIX, brokerName, publicPort - VIP_STEP, reached(vip.listen(), node)));
+    }
+
+    /// Public ports may be 2 apart. A second listener on a port would take connections from the first.
+    private static void removeConflictingVipPorts(List<BalancerTargets.Port> ports) {
+        var taken = ports.stream()
+                .filter(port -> !port.name().endsWith(VIP_SUFFIX))
+                .map(BalancerTargets.Port::publicPort)
+                .toList();
+        ports.removeIf(port -> port.name().endsWith(VIP_SUFFIX) && taken.contains(port.publicPort()));
     }
 
     private static String reached(Address listen, NodeConfig node) {

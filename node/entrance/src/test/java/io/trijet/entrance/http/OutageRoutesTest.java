@@ -113,6 +113,16 @@ final class OutageRoutesTest {
     }
 
     @Test
+    void a_vip_channel_does_not_take_the_public_port_of_another_broker_name() throws Exception {
+        var node = cluster.start(directory, 1, "public-host=127.0.0.9", "public-ports=7000,7001,7002");
+
+        var ports = node.get("/v1/balancer").at("/ports");
+
+        assertThat(ports.findValuesAsString("publicPort")).doesNotHaveDuplicates();
+        assertThat(ports.findValuesAsString("name")).contains("broker-1", "broker-2-vip", "broker-3", "broker-4-vip");
+    }
+
+    @Test
     void the_console_tells_the_replicas_behind_a_load_balancer_apart() throws Exception {
         var node = cluster.start(directory, 3, "public-host=127.0.0.9");
         cluster.node(2).kill();
