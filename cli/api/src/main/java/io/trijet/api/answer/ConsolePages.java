@@ -60,14 +60,22 @@ public final class ConsolePages {
     public record TopicList(int count, List<TopicRow> topics) {}
 
     /// `attributes` are those of RocketMQ that the topic has, such as `reserve.time`. `missing` are the nodes whose
-    /// producers are not listed.
+    /// producers are not listed. `consumers` may lack groups that consume only `missingBrokerNames`.
     public record TopicPage(
             @JsonUnwrapped TopicRow topic,
             Map<String, String> attributes,
             List<TopicQueue> queues,
             List<TopicConsumer> consumers,
             List<TopicProducer> producers,
-            List<String> missing) {}
+            List<String> missing,
+            List<String> missingBrokerNames) {
+        /// Empty if the list of consumer groups is complete.
+        public Optional<String> warning() {
+            if (missingBrokerNames.isEmpty()) return Optional.empty();
+            return Optional.of(
+                    "consumer groups may be missing: no response from " + String.join(", ", missingBrokerNames));
+        }
+    }
 
     /// `sender` is a user or, without users, a producer group. `perSecond` are messages of the last minute, `messages`
     /// those of the last day.

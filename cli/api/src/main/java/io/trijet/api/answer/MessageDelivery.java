@@ -15,8 +15,12 @@ public record MessageDelivery(
     }
 
     /// The answer of `GET /v1/console/trace`: `replicas` have the message, the `others` keep its broker name too, and
-    /// do not have it or do not answer.
-    public record Trace(List<String> replicas, List<String> others, List<MessageDelivery> consumers) {}
+    /// do not have it or do not answer. `consumers` may lack groups that consume only `missingBrokerNames`.
+    public record Trace(
+            List<String> replicas,
+            List<String> others,
+            List<MessageDelivery> consumers,
+            List<String> missingBrokerNames) {}
 
     /// `next` is the group's next offset in the message's queue; empty if unknown.
     public static MessageDelivery of(String consumer, OptionalLong next, MessagePage.FoundMessage message) {

@@ -26,6 +26,7 @@ final class DescribeTopicCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         var page = ConsoleClient.get(context, "topic", Map.of("name", topic), TopicPage.class);
+        page.warning().ifPresent(context.output::report);
         context.output.print(page, () -> text(page));
         return ExitCode.DONE;
     }

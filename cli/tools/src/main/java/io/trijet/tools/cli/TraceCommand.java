@@ -92,12 +92,13 @@ final class TraceCommand implements Callable<Integer> {
                 : traces.stream().map(MessageTrace::toText).collect(Collectors.joining("\n"));
     }
 
-    private static MessageTrace trace(
+    private MessageTrace trace(
             ConsoleClient node, Map<String, Optional<ReplicationReport>> accounts, FoundMessage message)
             throws Failure, InterruptedException {
         var known = accounts.values().stream().flatMap(Optional::stream).toList();
         var deliveries = new ArrayList<MessageDelivery>();
         var topic = node.get("topic", Map.of("name", message.topic()), TopicPage.class);
+        topic.warning().ifPresent(context.output::report);
         for (var consumer : topic.consumers()) {
             var page = node.get("consumer", Map.of("name", consumer.consumer()), ConsumerPage.class);
             deliveries.add(MessageDelivery.trace(page, message, (name, text) -> find(node, name, text)));

@@ -167,7 +167,10 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
 
     /// The same for other routes. Rejects a dry run, which a route that ignores unknown fields would carry out.
     static JsonNode body(HttpAccess access, ServerRequest request) {
-        var body = bodyWithDryRun(access, request);
+        return requireNoDryRun(bodyWithDryRun(access, request));
+    }
+
+    private static JsonNode requireNoDryRun(JsonNode body) {
         if (isDryRun(body))
             throw Problem.wrongParameter("this route does not support dryRun", "omit it; nothing was changed");
         return body;
@@ -189,7 +192,7 @@ record ControlChanges(NodeQueries queries, HttpAccess access, String firstShard)
     static JsonNode uncheckedBody(HttpAccess access, ServerRequest request) {
         access.checkForm(request);
         access.checkKnown(request);
-        return read(request);
+        return requireNoDryRun(read(request));
     }
 
     private static JsonNode read(ServerRequest request) {

@@ -36,12 +36,15 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
                                 replica -> replica.end().orElse(0L) > position,
                                 Collectors.mapping(ConsolePages.Copy::node, Collectors.toList())));
         var groups = new TopicGroups(node, cluster).of(view, message.topic());
-        var deliveries = groups.stream()
+        var deliveries = groups.consumers().stream()
                 .map(ConsolePages.TopicConsumer::consumer)
                 .map(group -> delivery(group, message))
                 .toList();
         return new MessageDelivery.Trace(
-                replicas.getOrDefault(true, List.of()), replicas.getOrDefault(false, List.of()), deliveries);
+                replicas.getOrDefault(true, List.of()),
+                replicas.getOrDefault(false, List.of()),
+                deliveries,
+                groups.missingShards());
     }
 
     private MessageDelivery delivery(String group, FoundMessage message) {

@@ -14,37 +14,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /// Finds the consumer groups of a topic. For virtual threads only.
 ///
 /// This node's replicas usually know them all. For a group that has consumed only shards without a local replica, those
-/// shards' leaders report the lag. A leader that does not respond is left out.
+/// shards' leaders report the lag.
 record TopicGroups(NodeQueries node, ClusterQueries cluster) {
     /// Queries share their limits with the requests that are forwarded for clients.
     private static final int MAX_PARALLEL_QUERIES = 100;
 
-    List<TopicConsumer> of(NodeView view, String topic) {
+    /// `consumers` may lack the groups and the lag of `missingShards`, whose leaders did not answer every query.
+    record Listing(List<TopicConsumer> consumers, List<String> missingShards) {}
+
+    Listing of(NodeView view, String topic) {
         var lags = new TreeMap<String, Long>();
         for (var shard : view.shards())
             shard.forEachLag(lag -> {
                 if (lag.queue().topic().equals(topic)) lags.merge(lag.group(), lag.messages(), Long::sum);
             });
         var local = Set.copyOf(lags.keySet());
-        askRemoteShards(view, topic)
-                .forEach((shard, groups) -> groups.await().orElse(List.of()).stream()
-                        .filter(group -> !local.contains(group) && !broadcasts(group))
-                        .gather(Gatherers.windowFixed(MAX_PARALLEL_QUERIES))
-                        .forEach(batch -> addLags(shard, topic, batch, lags)));
+        var missing = new TreeSet<String>();
+        askRemoteShards(view, topic).forEach((shard, pending) -> {
+            var groups = pending.await();
+            if (groups.isEmpty()) missing.add(shard);
+            groups.orElse(List.of()).stream()
+                    .filter(group -> !local.contains(group) && !broadcasts(group))
+                    .gather(Gatherers.windowFixed(MAX_PARALLEL_QUERIES))
+                    .forEach(batch -> addLags(shard, topic, batch, lags, missing));
+        });
         // A deleted group may have left its offsets.
         lags.keySet()
                 .retainAll(view.subscriptionGroups().stream()
                         .map(GroupConfig::name)
                         .collect(Collectors.toSet()));
-        return lags.entrySet().stream()
+        var consumers = lags.entrySet().stream()
                 .map(lag -> new TopicConsumer(lag.getKey(), lag.getValue()))
                 .toList();
+        return new Listing(consumers, List.copyOf(missing));
     }
 
     private Map<String, Pending<List<String>>> askRemoteShards(NodeView view, String topic) {
@@ -67,13 +76,14 @@ record TopicGroups(NodeQueries node, ClusterQueries cluster) {
         return members != null && members.first().model() == MessageModel.BROADCASTING;
     }
 
-    private void addLags(String shard, String topic, List<String> groups, Map<String, Long> lags) {
+    private void addLags(String shard, String topic, List<String> groups, Map<String, Long> lags, Set<String> missing) {
         var asked = new TreeMap<String, Pending<ConsumeStats>>();
         for (var group : groups) {
             var fields = Fields.of("consumerGroup", group, "topic", topic);
             asked.put(group, cluster.ask(shard, RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson));
         }
-        asked.forEach((group, pending) -> pending.await().ifPresent(stats -> lags.merge(group, lag(stats), Long::sum)));
+        asked.forEach((group, pending) -> pending.await()
+                .ifPresentOrElse(stats -> lags.merge(group, lag(stats), Long::sum), () -> missing.add(shard)));
     }
 
     private static long lag(ConsumeStats stats) {

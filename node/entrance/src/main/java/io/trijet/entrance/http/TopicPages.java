@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.api.answer.ConsolePages.TopicConsumer;
 import io.trijet.api.answer.ConsolePages.TopicList;
 import io.trijet.api.answer.ConsolePages.TopicPage;
 import io.trijet.api.answer.ConsolePages.TopicProducer;
@@ -76,7 +75,7 @@ final class TopicPages {
             NodeView view,
             String name,
             BiFunction<ShardView, String, Optional<SortedMap<QueueKey, QueueRange>>> rangesOf,
-            List<TopicConsumer> consumers,
+            TopicGroups.Listing groups,
             List<MemberSurvey.Reply<TopicProducers>> producers) {
         var topic = view.topics().stream()
                 .filter(known -> known.name().equals(name))
@@ -101,9 +100,10 @@ final class TopicPages {
                 row(topic, volume),
                 topic.attributes(),
                 queues,
-                consumers,
+                groups.consumers(),
                 producers(producers),
-                MemberSurvey.missing(producers));
+                MemberSurvey.missing(producers),
+                groups.missingShards());
     }
 
     /// What all replicas have counted, whichever led meanwhile. The busiest first.

@@ -8,6 +8,7 @@ import io.trijet.broker.log.QueuePage;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.storage.index.QueueKey;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +77,7 @@ final class RemoteShardPagesTest {
                                 replicas.stream().map(ApiNode::name).toList());
                 trace.has("/consumers/0/deadLetter", "true");
                 trace.has("/others", "[]");
+                trace.has("/missingBrokerNames", "[]");
             });
     }
 
@@ -92,6 +94,26 @@ final class RemoteShardPagesTest {
             group.has("/lag", "null");
             group.has("/missing", "['b']");
         });
+    }
+
+    @Test
+    void traces_and_topic_pages_name_a_broker_name_whose_groups_are_unknown() throws Exception {
+        var trace = "/v1/console/trace?id=" + node.connect().send("a", "local");
+        replicas.subList(0, 2).forEach(ApiNode::kill);
+        cluster.passSeconds(10);
+
+        node.get("/v1/console/topic?name=T").has("/missingBrokerNames", "['b']");
+        cluster.eventually(() -> node.get(trace).has("/missingBrokerNames", "['b']"));
+    }
+
+    @Test
+    void a_dry_run_does_not_redrive_a_dead_letter() throws Exception {
+        var ids = new ArrayList<JsonNode>();
+        cluster.eventually(
+                () -> ids.add(node.get("/v1/console/dead-letters?consumer=g").at("/messages/0/id")));
+
+        node.post("/v1/console/send-again", "{'consumer':'g','sentAgain':0,'dryRun':true,'id':" + ids.getFirst() + "}")
+                .is(400, "dryRun");
     }
 
     @Test
