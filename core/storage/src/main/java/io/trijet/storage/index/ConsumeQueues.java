@@ -217,7 +217,11 @@ public final class ConsumeQueues extends RunIndex {
         long before = forgotten.logStart();
         Predicate<String> isKept = topic -> starts.beginsBelow(topic, before);
         for (var queue : forgotten.logBegins(start, isKept)) {
-            if (!isEmptyFrom(queue, before)) continue;
+            if (!isEmptyFrom(queue, before)) {
+                // The topic was recreated.
+                forgotten.forgetDeletions(queue.key().topic(), before);
+                continue;
+            }
             // Also for a queue that stays: members of earlier versions forget it here, and must have the same floor.
             forgotten.raiseFloor(queue);
             if (isKept.test(queue.key().topic())) continue;

@@ -108,7 +108,6 @@ final class DeletedQueues {
     /// The log now begins at `start`. Returns the queues of topics that were deleted below the previous start. Those
     /// without a message from there on are to be forgotten. A topic that `isKept` outside the log may have been
     /// recreated, and have messages only there. Its last deletion is remembered until that is no longer so.
-
     List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);
@@ -124,6 +123,13 @@ final class DeletedQueues {
         return all.values().stream()
                 .filter(one -> topics.contains(one.key().topic()))
                 .toList();
+    }
+
+    /// Forgets the topic's deletions below `position`, so that its queues raise no floor until it is deleted again.
+    void forgetDeletions(String topic, long position) {
+        all(DELETED + topic).forEach((key, deletion) -> {
+            if (deletion.maxOffset() < position) all.remove(key);
+        });
     }
 
     void raiseFloor(ConsumeQueue queue) {

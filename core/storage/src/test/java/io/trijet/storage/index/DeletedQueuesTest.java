@@ -97,6 +97,25 @@ final class DeletedQueuesTest {
         assertThat(floors(kept)).contains(1L).isEqualTo(floors(plain));
     }
 
+    @Test
+    void the_messages_of_a_recreated_topic_raise_no_floor() throws IOException {
+        var plain = open("group-0");
+        var kept = open("group-1");
+        kept.topicBegins("T", 0, next);
+        for (var queues : List.of(plain, kept)) {
+            send(queues, "T");
+            delete(queues, "T");
+            beginLogAt(queues, next);
+            beginLogAt(queues, next);
+            send(queues, "T");
+            beginLogAt(queues, next);
+            beginLogAt(queues, next);
+        }
+
+        assertThat(floors(kept)).containsOnly(0L, 1L).isEqualTo(floors(plain));
+        assertThat(kept.ranges()).hasSize(4);
+    }
+
     private static List<Long> floors(ConsumeQueues queues) {
         return IntStream.range(0, 5_000)
                 .mapToObj(id -> queues.maxOffset(new QueueKey("unused", id)))
