@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.simulation.checker.Violation;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /// Liveness conditions, which must become true within bounded virtual time. A run cannot continue if one does not.
 final class LivenessChecks {
@@ -19,10 +20,20 @@ final class LivenessChecks {
     }
 
     void demand(String what, long withinNanos, BooleanSupplier holds) {
+        demand(what, withinNanos, holds, () -> 0);
+    }
+
+    /// The time starts again whenever `progress` rises. It must count work of which there is a finite amount.
+    void demand(String what, long withinNanos, BooleanSupplier holds, LongSupplier progress) {
         var world = cluster.world();
         long endNanos = world.nanos() + withinNanos;
         long pauseNanos = LOOK_NANOS;
+        long reached = progress.getAsLong();
         while (!holds.getAsBoolean()) {
+            if (progress.getAsLong() > reached) {
+                reached = progress.getAsLong();
+                endNanos = world.nanos() + withinNanos;
+            }
             if (world.nanos() >= endNanos)
                 throw new Unmet(
                         what,

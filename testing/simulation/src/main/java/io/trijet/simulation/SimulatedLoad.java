@@ -123,7 +123,13 @@ final class SimulatedLoad {
 
         pops.finish();
         if (!delayed.isEmpty()) world.runUntil(deliveredNanos);
-        demands.demand("every popped message is done", FINISH_NANOS, pops::areDone);
+        // With room for one append, a filtering group skips only a few messages per second.
+        boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
+        demands.demand(
+                "every popped message is done",
+                FINISH_NANOS,
+                pops::areDone,
+                () -> isThrottled ? pops.distinctMessages() : 0);
         long now = world.nanos();
         // Their offsets may count messages that were lost.
         if (plan.faults().contains(Fault.LOST_MAJORITY))

@@ -89,6 +89,11 @@ final class SimulatedPops {
                 && absent.map(AbsentGroup::isDone).orElse(true);
     }
 
+    /// Rises when a finishing consumer receives a message that is new to it.
+    long distinctMessages() {
+        return consumers.stream().mapToLong(PoppingConsumer::distinctMessages).sum();
+    }
+
     List<SimulatedApplication> end() {
         var all = new ArrayList<SimulatedApplication>(consumers);
         operator.ifPresent(all::add);
