@@ -67,6 +67,8 @@ export interface TopicDetail extends Topic {
   producers: { sender: string; host: string; perSecond: number; messages: number }[];
   /** Nodes whose producers are not listed. */
   missing: string[];
+  /** Broker names that did not report their consumer groups. Nodes of earlier versions omit it. */
+  missingBrokerNames?: string[];
 }
 
 /** Of the last day. */
@@ -188,6 +190,8 @@ export interface Trace {
   replicas: string[];
   others: string[];
   consumers: Delivery[];
+  /** Broker names that did not report their consumer groups. Nodes of earlier versions omit it. */
+  missingBrokerNames?: string[];
 }
 
 export interface Delivery {

@@ -124,6 +124,7 @@ beforeEach(() => {
     consumers: [{ consumer: 'billing', lag: 17 }],
     producers: [{ sender: 'shop', host: '10.0.0.9', perSecond: 12.5, messages: 120_331 }],
     missing: [],
+    missingBrokerNames: ['broker-c'],
   });
   const billing = { ...USUAL, consumer: 'billing', lag: 17, waitingSinceMillis: Date.now() - 42_000, clients: 3, deadLetters: 2 };
   const idle = { ...USUAL, consumer: 'search-index-of-the-whole-catalogue', lag: null, waitingSinceMillis: null, clients: 0, deadLetters: 0 };
@@ -228,6 +229,7 @@ describe('the console', () => {
     await go('topics?name=orders');
     await page.getByText('120,331 messages retained, about 120 MiB; read and write.').waitFor();
     await page.getByText('reserve.size=10GiB').waitFor();
+    await page.getByText('Consumer groups may be missing: no response from broker-c.').waitFor();
   });
 
   test('shows what a group that pops has in flight', async () => {

@@ -6,7 +6,7 @@ import { count } from '../../decide/words';
 import { useAnswer } from '../../state/answers';
 import { download } from '../../state/download';
 import { linkTo } from '../../state/place';
-import { Answered, Outcome, Table } from './Parts';
+import { Answered, MissingGroups, Outcome, Table } from './Parts';
 
 /** Saves a message, and follows it. A dead letter of `consumer` has come to its end, and is not followed. */
 export function MessageActions({ message, consumer }: { message: Message; consumer?: string | undefined }) {
@@ -34,13 +34,14 @@ function Traced({ id }: { id: string }) {
   const known = useAnswer<Trace>(`/v1/console/trace?id=${encodeURIComponent(id)}`);
   return (
     <Answered known={known}>
-      {({ replicas, others, consumers }) => (
+      {({ replicas, others, consumers, missingBrokerNames = [] }) => (
         <div role="group" aria-label="Trace">
           <p>
             {replicas.length > 0 && `It is on ${replicas.join(', ')}. `}
             {others.length > 0 && `It is not known to be on ${others.join(', ')}. `}
-            {consumers.length === 0 && 'No consumer group has an offset in this topic.'}
+            {consumers.length === 0 && missingBrokerNames.length === 0 && 'No consumer group has an offset in this topic.'}
           </p>
+          <MissingGroups brokerNames={missingBrokerNames} />
           {consumers.length > 0 && (
             <Table
               caption="Deliveries"

@@ -175,3 +175,8 @@ export function Search({ label, value, onChange }: { label: string; value: strin
     </div>
   );
 }
+
+/** Warns that a topic's list of consumer groups is incomplete. */
+export function MissingGroups({ brokerNames }: { brokerNames: string[] }) {
+  return brokerNames.length === 0 ? null : <p class="hint">Consumer groups may be missing: no response from {brokerNames.join(', ')}.</p>;
+}

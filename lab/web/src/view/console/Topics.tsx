@@ -4,7 +4,7 @@ import { permission } from '../../decide/cluster';
 import { bytes, count, plural, rate } from '../../decide/words';
 import { useAnswer } from '../../state/answers';
 import { goTo, linkTo, place, visit } from '../../state/place';
-import { Answered, LongTable, Pages, Search, Table } from './Parts';
+import { Answered, LongTable, MissingGroups, Pages, Search, Table } from './Parts';
 
 const LOOK_MILLIS = 5_000;
 const PAGE = 100;
@@ -122,8 +122,9 @@ function One({ name }: { name: string }) {
             <Producers topic={topic} />
             <section class="panel" aria-label="Consumer groups">
               <h2>Consumer groups</h2>
+              <MissingGroups brokerNames={topic.missingBrokerNames ?? []} />
               {topic.consumers.length === 0 ? (
-                <p class="hint">No group has consumed this topic yet.</p>
+                !topic.missingBrokerNames?.length && <p class="hint">No group has consumed this topic yet.</p>
               ) : (
                 <LongTable
                   caption="Consumer groups"
