@@ -13,12 +13,18 @@ import java.util.function.Consumer;
 /// caught up.
 ///
 /// Stops at the first failure, leaving all other nodes untouched.
-public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes, Consumer<String> progress) {
+public record RollingRestart<E extends Exception>(
+        RollingRestart.Nodes<E> nodes, Duration linger, Consumer<String> progress) {
     private static final Duration SETTLES_WITHIN = Duration.ofSeconds(60);
     /// The official client polls its routes every 30 s.
     public static final Duration LINGER = Duration.ofSeconds(35);
 
     private static final long POLL_MILLIS = 50;
+
+    /// For clients with default settings.
+    public RollingRestart(Nodes<E> nodes, Consumer<String> progress) {
+        this(nodes, LINGER, progress);
+    }
 
     /// The nodes, by name. `E` is how a caller says that something cannot be done.
     public interface Nodes<E extends Exception> {
@@ -48,9 +54,9 @@ public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes,
     }
 
     private void restart(String node) throws E, InterruptedException {
-        progress.accept(node + ": transferring leadership, and waiting at most " + LINGER.toSeconds()
+        progress.accept(node + ": transferring leadership, and waiting at most " + linger.toSeconds()
                 + " s for clients to move");
-        nodes.drain(node, LINGER);
+        nodes.drain(node, linger);
         progress.accept(node + ": stopping");
         nodes.stop(node);
         nodes.start(node);

@@ -186,7 +186,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public void restartAll() throws ClusterException, InterruptedException {
-        new RollingRestart<>(new RestartableNodes(cluster), _ -> {}).run();
+        new RollingRestart<>(new RestartableNodes(cluster), refresh.linger(), _ -> {}).run();
     }
 
     public Promotion promote(String name, boolean acceptDataLoss) throws Exception {
