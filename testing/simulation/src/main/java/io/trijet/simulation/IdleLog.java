@@ -12,6 +12,10 @@ import java.util.List;
 final class IdleLog {
     /// Beyond the retention itself: for two checkpoints, the indexes, and a round each of leader and follower.
     private static final long DELETION_NANOS = 30 * RunPlan.SECOND;
+    /// For each KiB of a segment. A start can replay two segments into one run of the key index, with four keys per
+    /// KiB. While idle, the leader and then a follower write it in three passes, here at 32 keys per second.
+    private static final long INDEX_NANOS_PER_KIB = 1_500 * RunPlan.MILLI;
+
     private static final long LOOK_NANOS = 97 * RunPlan.MILLI;
     private static final long SEND_NANOS = 90 * RunPlan.SECOND;
 
@@ -71,8 +75,11 @@ final class IdleLog {
         boolean isByAge = RetentionPlan.isByAge(limits) && !RetentionPlan.areClocksMoved(plan);
         long maxBytes = isByAge ? plan.segmentBytes() : Math.max(plan.segmentBytes(), limits.maxBytes());
         var world = cluster.world();
-        long deadline =
-                world.nanos() + DELETION_NANOS + (isByAge ? limits.keep().toNanos() : 0);
+        long indexNanos = INDEX_NANOS_PER_KIB * plan.segmentBytes() / 1024;
+        long deadline = world.nanos()
+                + DELETION_NANOS
+                + indexNanos
+                + (isByAge ? limits.keep().toNanos() : 0);
         while (!longerThan(maxBytes).isEmpty()) {
             if (world.nanos() >= deadline)
                 throw new LivenessChecks.Unmet(
