@@ -15,9 +15,16 @@ final class KeptCompactionRule {
 
     /// Size of a file's records, and of the messages in it that are served. Not `isInOrder`: it has no index of keys,
     /// or parts that another file has.
-    record Load(long dataBytes, long servedBytes, boolean isInOrder) {
+    record Load(long dataBytes, long servedBytes, long entries, int keys, boolean isInOrder) {
         /// Of a file that is damaged, or whose records are in the archive: it stays as it is.
-        static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, true);
+        static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, true);
+
+        /// Whether `count` such files fit into one. Otherwise a merge would split them again, and never end.
+        private boolean fits(int count, KeptCopy.Sizes full) {
+            return dataBytes < full.maxBytes() / count
+                    && entries <= full.maxEntries() / count
+                    && keys < full.maxKeys() / count;
+        }
 
         private boolean isWasteful() {
             return servedBytes < dataBytes / 2;
@@ -39,15 +46,14 @@ final class KeptCompactionRule {
 
     private KeptCompactionRule() {}
 
-    /// `maxBytes` is the size of a full file. The last file is being continued, so it is left alone if it has keys and
-    /// any of its messages is served.
-    static Range find(List<Load> files, long maxBytes, Tuning tuning) {
+    /// The last file is being continued, so it is left alone if it has keys and any of its messages is served.
+    static Range find(List<Load> files, KeptCopy.Sizes full, Tuning tuning) {
         int neighbours = tuning.get(NEIGHBOURS);
         for (int i = 0; i < files.size(); i++) if (!files.get(i).isInOrder) return new Range(i, i + 1);
         int small = 0;
         for (int i = 0; i < files.size() - 1; i++) {
             if (files.get(i).isWasteful()) return new Range(i, i + 1);
-            small = files.get(i).dataBytes < maxBytes / neighbours ? small + 1 : 0;
+            small = files.get(i).fits(neighbours, full) ? small + 1 : 0;
             if (small == neighbours) return new Range(i + 1 - neighbours, i + 1);
         }
         return !files.isEmpty() && files.getLast().isExpired()

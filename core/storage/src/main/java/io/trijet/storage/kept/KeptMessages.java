@@ -312,7 +312,11 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
             long served = 0;
             for (var extent : file.extents()) served += extent.bytesFrom(minOffset.applyAsLong(extent.queue()));
             loads.add(new KeptCompactionRule.Load(
-                    file.dataBytes(), served, file.hasKeys() && !(areCutFilesWritten && file.isCut())));
+                    file.dataBytes(),
+                    served,
+                    file.shape().entries(),
+                    file.shape().keys(),
+                    file.hasKeys() && !(areCutFilesWritten && file.isCut())));
         }
         return loads;
     }

@@ -228,7 +228,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// would have to wait.
     public void compact() throws IOException {
         if (copying != null || kept.isEmpty() || !knowsTopics()) return;
-        var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes.maxBytes(), context.tuning());
+        var waste = KeptCompactionRule.find(kept.loads(queues::minOffset), sizes, context.tuning());
         if (!waste.isEmpty()) rewrite(List.copyOf(kept.files().subList(waste.first(), waste.end())));
     }
 

@@ -12,18 +12,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class KeptCompactionRuleTest {
-    private static final long MAX = 800;
-    private static final Load FULL = new Load(800, 700, true);
-    private static final Load SMALL = new Load(99, 90, true);
+    private static final KeptCopy.Sizes MAX = new KeptCopy.Sizes(800, 80, 160, 50);
+    private static final Load FULL = new Load(800, 700, 1, 1, true);
+    private static final Load SMALL = new Load(99, 90, 1, 1, true);
 
     @Test
     void a_file_is_written_again_once_less_than_half_of_it_is_served() {
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 400, true), FULL), MAX, Tuning.STANDARD)
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 400, 1, 1, true), FULL), MAX, Tuning.STANDARD)
                         .isEmpty())
                 .isTrue();
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 399, true), FULL), MAX, Tuning.STANDARD))
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 399, 1, 1, true), FULL), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 1, true)), MAX, Tuning.STANDARD)
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 1, 1, 1, true)), MAX, Tuning.STANDARD)
                         .isEmpty())
                 .as("the last one is left alone")
                 .isTrue();
@@ -31,14 +31,14 @@ final class KeptCompactionRuleTest {
 
     @Test
     void the_last_file_is_dropped_once_nothing_of_it_is_served() {
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, true)), MAX, Tuning.STANDARD))
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 0, 1, 1, true)), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
     }
 
     @Test
     void eight_small_neighbours_become_one() {
         var files = new ArrayList<>(Collections.nCopies(7, SMALL));
-        files.add(new Load(100, 90, true));
+        files.add(new Load(100, 90, 1, 1, true));
         files.addAll(Collections.nCopies(8, SMALL));
         assertThat(KeptCompactionRule.find(files, MAX, Tuning.STANDARD).isEmpty())
                 .isTrue();
@@ -47,8 +47,19 @@ final class KeptCompactionRuleTest {
     }
 
     @Test
+    void small_neighbours_stay_if_one_file_cannot_index_them() {
+        assertThat(findAmongNine(new Load(99, 90, 10, 19, true))).isEqualTo(new Range(0, 8));
+        assertThat(findAmongNine(new Load(99, 90, 11, 19, true))).isEqualTo(Range.NOTHING);
+        assertThat(findAmongNine(new Load(99, 90, 10, 20, true))).isEqualTo(Range.NOTHING);
+    }
+
+    private static Range findAmongNine(Load each) {
+        return KeptCompactionRule.find(Collections.nCopies(9, each), MAX, Tuning.STANDARD);
+    }
+
+    @Test
     void a_file_without_keys_is_written_again_also_the_last() {
-        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 700, false)), MAX, Tuning.STANDARD))
+        assertThat(KeptCompactionRule.find(List.of(FULL, new Load(800, 700, 1, 1, false)), MAX, Tuning.STANDARD))
                 .isEqualTo(new Range(1, 2));
     }
 }
