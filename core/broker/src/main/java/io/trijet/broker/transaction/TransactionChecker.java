@@ -77,7 +77,7 @@ final class TransactionChecker implements Feature {
         if (left.hasNext()) context.lane().yieldThen(this::lookOn);
     }
 
-    /// False if there is no room for what must be written: nobody is asked then, and no check is counted.
+    /// False if the disk has no room to count the checks: nobody is asked then.
     private boolean lookAtSome() {
         long now = context.clock().nanos();
         int maxChecks = context.config().settings().transactions().maxChecks();
@@ -92,7 +92,7 @@ final class TransactionChecker implements Feature {
             readCount++;
             stepBytes += half.map(StoredMessage::storedBytes).orElse(0);
             if (transaction.checks() >= maxChecks) {
-                if (!decisions.giveUp(transaction, half)) return false;
+                decisions.giveUp(transaction, half);
             } else {
                 if (half.filter(this::waitsForProducer).isPresent()) pending.asked(transaction);
                 else due.add(transaction);

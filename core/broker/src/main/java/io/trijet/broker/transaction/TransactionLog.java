@@ -18,6 +18,7 @@ import io.trijet.shard.transaction.PendingTransactions;
 import io.trijet.storage.index.QueueKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,38 +89,39 @@ final class TransactionLog {
         return HalfMessages.rolledBack(halfPhysicalOffset, clock.wallMillis(), host);
     }
 
-    /// Nobody knew the outcome: the message goes to where operators find it, unless it is damaged. False if
-    /// there is no room.
-    boolean giveUp(PendingTransaction transaction, Optional<StoredMessage> half) {
+    /// Nobody knew the outcome: the message goes to where operators find it, unless it is damaged. Without
+    /// room it stays pending.
+    void giveUp(PendingTransaction transaction, Optional<StoredMessage> half) {
         long physicalOffset = writer.physicalOffset(transaction.position());
         var draft = half.map(message -> HalfMessages.undecided(message, transaction.checks()))
                 .orElseGet(() -> rollbackOf(physicalOffset));
-        if (decide(physicalOffset, draft, AppendListener.NOBODY) != null) return false;
+        if (decide(physicalOffset, draft, AppendListener.NOBODY) != null) return;
         if (half.isEmpty()) logger.error("discarding a corrupt half message: position={}", transaction.position());
         meter.add(BrokerMetric.TRANSACTIONS_UNDECIDED, 1);
-        return true;
     }
 
-    /// Counts that producers were asked about these. False if there is no room.
+    /// Counts that producers were asked about these. False if the disk has no room. The record is exempt from the
+    /// limits of unacknowledged appends: a leader that is always at them would never ask.
     boolean countChecks(List<PendingTransaction> asked) {
         var positions = asked.stream().mapToLong(PendingTransaction::position).toArray();
-        if (append(HalfMessages.checks(positions, clock.wallMillis(), host), AppendListener.NOBODY) != null)
-            return false;
+        var record = HalfMessages.checks(positions, clock.wallMillis(), host);
+        if (append(record, writer::rejectionByDisk, AppendListener.NOBODY) != null) return false;
         asked.forEach(pending::asked);
         meter.add(BrokerMetric.TRANSACTION_CHECKS, asked.size());
         return true;
     }
 
     private @Nullable Response decide(long halfPhysicalOffset, MessageDraft decision, AppendListener waiter) {
-        var full = append(decision, waiter);
+        var full = append(decision, writer::rejection, waiter);
         if (full == null) pending.decided(MessageWriter.position(halfPhysicalOffset));
         return full;
     }
 
-    private @Nullable Response append(MessageDraft draft, AppendListener waiter) {
+    private @Nullable Response append(
+            MessageDraft draft, IntFunction<@Nullable Response> rejection, AppendListener waiter) {
         var drafts = List.of(draft);
         int bytes = (int) writer.payloadBytes(drafts);
-        var full = writer.rejection(bytes);
+        var full = rejection.apply(bytes);
         if (full == null) writer.append(new QueueKey(draft.topic(), draft.queueId()), drafts, bytes, waiter);
         return full;
     }

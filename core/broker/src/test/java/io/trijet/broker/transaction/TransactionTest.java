@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Transactional messages as their producers and consumers see them, also when nodes die.
@@ -163,6 +164,24 @@ class TransactionTest {
         world.settle();
 
         assertThat(delivered("orders")).isEqualTo(keys);
+    }
+
+    @Test
+    void producers_are_asked_while_too_many_appends_are_unacknowledged() {
+        var limits = BrokerLimits.defaults().with(Limit.MAX_UNACKNOWLEDGED_COUNT, 1);
+        world = ConsumerWorld.of(ReplicationMode.RAFT, 3, _ -> limits);
+        world.createTopic("orders", 1);
+        world.settle();
+        var line = producer(world.leader());
+        var sends = IntStream.range(0, 100).mapToObj(i -> world.send("orders", 0, "order", half("k" + i)));
+        assertThat(sends).allMatch(sent -> sent.code() == 0);
+
+        // They become due within two rounds. The record of each step of 20 checks uses up the limit.
+        for (int seconds = 0; seconds < 60 && checks(line).isEmpty(); seconds++)
+            world.world.runFor(ConsumerWorld.SECOND);
+        world.world.runFor(2 * ConsumerWorld.SECOND);
+
+        assertThat(checks(line)).hasSize(100);
     }
 
     @Test

@@ -136,6 +136,11 @@ public final class MessageWriter {
         return room.rejection(payloadBytes);
     }
 
+    /// The same for small records of the broker itself, which may exceed the limits of unacknowledged appends.
+    public @Nullable Response rejectionByDisk(int payloadBytes) {
+        return room.rejectionByDisk(payloadBytes);
+    }
+
     /// Appends messages of one queue atomically, as one record. The caller has checked `Appender.isOpen`, the size
     /// and `rejection`. The listener is notified later, never before this returns.
     public Stored append(QueueKey queue, List<MessageDraft> drafts, int payloadBytes, AppendListener waiter) {

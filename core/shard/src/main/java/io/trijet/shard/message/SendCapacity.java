@@ -22,6 +22,12 @@ public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String
             return Response.reject(
                     ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
         }
+        return rejectionByDisk(bytes);
+    }
+
+    /// Null if the disk has room for so many bytes.
+    @Nullable
+    Response rejectionByDisk(int bytes) {
         var why = diskRejection.apply(bytes);
         return why == null ? null : Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, why);
     }
