@@ -3,7 +3,7 @@
 # The stages of ./trijet test and their jobs. Sourced by testing/run.
 #
 # Work in virtual time shares the processors. Real nodes would miss their time-outs beside other work, so only jobs of
-# idle priority go on meanwhile, and only the soak test and classes with the tag `patient` run beside each other.
+# idle priority go on meanwhile, and only classes with the tag `patient` run beside each other.
 
 readonly short_stages=(lint virtual clients faults package browser)
 readonly long_stages=(long-virtual long-packages long-browser long-clusters)
@@ -13,8 +13,7 @@ readonly without_nodes=("$integration.tree" "$integration.launcher")
 
 # The programs that a stage needs, besides those in the tags of long tests.
 declare -rA programs_of=([virtual]='npm promtool mkfs.ext4 strace zsh' [clients]=npm [browser]='npm chromium'
-  [long-virtual]='promtool mkfs.ext4 strace zsh' [long-packages]='bc curl faketime haproxy ip npm promtool' [long-browser]='npm chromium'
-  [long-clusters]='npm chromium')
+  [long-virtual]='promtool mkfs.ext4 strace zsh' [long-packages]='bc curl faketime haproxy ip npm promtool' [long-browser]='npm chromium')
 
 stage_lint() {
   in_part lint 4 || return 0
@@ -79,7 +78,6 @@ stage_long-clusters() {
     if is_patient "$file"; then ! in_part "$file" 1 || patient+=("$file"); else ! in_part "$file" 2 || alone+=("$file"); fi
   done
   [ "$tested_build" != "$home" ] || train
-  ! in_part soak 8 || share soak briefly env MINUTES=14 lab/web/test/soak/run
   for file in "${patient[@]}" "${alone[@]}"; do cluster_test "$file" --include-tag long; done
   await_shared
   ! in_part long-chaos 2 || job long-chaos briefly chaos --server --scenario rot-new --scenario kill-all
@@ -96,8 +94,9 @@ stage_long-packages() {
 }
 
 stage_long-browser() {
-  in_part long-browser 6 || return 0
+  in_part long-browser 20 || return 0
   job long-browser briefly lab/web/test/run
+  job soak briefly env MINUTES=14 lab/web/test/soak/run
 }
 
 # ---- Jobs
