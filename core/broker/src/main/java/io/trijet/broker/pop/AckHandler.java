@@ -175,7 +175,8 @@ public final class AckHandler implements Feature {
         else if (delivery == null) reject(exchange, DONE);
         else if (change.invisibleMillis() < 0 || change.invisibleMillis() > PopRules.MAX_INVISIBLE_MILLIS)
             exchange.reject(ResponseCode.INVALID_PARAMETER, PopRules.invisibleTimeFault(change.invisibleMillis()));
-        else if (!parts.pending().hasRoom(0)) exchange.answer(StateProposals.OVERLOADED);
+        // Rejected renewals would redeliver what a consumer is working on. Each node limits how many it has in flight.
+        else if (!change.keepsHandle() && !parts.pending().hasRoom(0)) exchange.answer(StateProposals.OVERLOADED);
         else if (!machine.admission().admitsSplit(delivery))
             exchange.reject(ResponseCode.SYSTEM_BUSY, machine.admission().reject());
         else store(change, message, delivery, exchange);
