@@ -37,7 +37,10 @@ final class OverloadBenchTest {
         assertThat(loads).isNotEmpty();
         for (var load : loads) {
             var steps = load.path("steps");
-            assertThat(steps).hasSize(load.path("load").asString("").equals("cold") ? 1 : 2);
+            boolean isCold = load.path("load").asString("").equals("cold");
+            assertThat(steps)
+                    .extracting(step -> step.path("name").asString(""))
+                    .isEqualTo(isCold ? List.of("cold") : List.of("warm-up", "peak", "10x"));
             for (var step : steps) {
                 assertThat(step.at("/sends/storage/stored").asLong(0))
                         .as("%s", load)
