@@ -48,7 +48,7 @@ final class DiskFailures extends FaultSource {
     /// data exists elsewhere. Waits for such a moment.
     void wipe(SimulatedMember member) {
         if (isOver() || injector.isAnyRotten()) return;
-        if (!cluster.isWhole()) {
+        if (!cluster.isWhole() || injector.isAnyRolledBack()) {
             world.after(GLANCE_NANOS, () -> wipe(member));
             return;
         }

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.environment.NodeId;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Injects the planned faults until it is stopped, and then repairs everything. Coordinates the kinds of faults that
 /// depend on each other.
@@ -14,6 +15,7 @@ final class FaultInjector {
     private boolean hasCutPower;
     private boolean hasBrokenDisk;
     private boolean isCopyKept;
+    private BooleanSupplier isRollbackOver = () -> true;
     private int rotten = -1;
 
     FaultInjector(SimulatedCluster cluster, SimulatedOperator operator, List<NodeId> clients) {
@@ -64,6 +66,15 @@ final class FaultInjector {
 
     void copyIsGone() {
         isCopyKept = false;
+    }
+
+    void rolledBack(BooleanSupplier hasCaughtUp) {
+        isRollbackOver = hasCaughtUp;
+    }
+
+    /// True while a member that was rolled back lacks data, even if the cluster still looks whole.
+    boolean isAnyRolledBack() {
+        return !isRollbackOver.getAsBoolean();
     }
 
     /// At most one machine's disk is corrupted, since the others hold the intact replicas.

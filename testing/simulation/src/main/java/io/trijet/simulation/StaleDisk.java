@@ -6,7 +6,9 @@ import io.trijet.replication.MemberHealth;
 import io.trijet.world.DiskSnapshot;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /// A copy of a member's disk from which the member is restarted later: a restored backup, or a volume that was rolled
 /// back.
@@ -86,8 +88,25 @@ final class StaleDisk {
                 || (cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isWhole());
         if (breaker.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
+        breaker.rolledBack(hasCaughtUp());
         if (member.machine().isUp()) member.machine().kill();
         member.restore(copy);
         down.run();
+    }
+
+    /// True once the member is past everything that is safe now. Until then its rollback may be undetected.
+    private BooleanSupplier hasCaughtUp() {
+        var safeEnds = new TreeMap<String, Long>();
+        for (var shard : cluster.shards())
+            for (var each : cluster.members())
+                safeEnd(each, shard).ifPresent(end -> safeEnds.merge(shard, end, Math::max));
+        return () -> member.isServing()
+                && safeEnds.entrySet().stream()
+                        .allMatch(
+                                before -> safeEnd(member, before.getKey()).orElse(Long.MAX_VALUE) > before.getValue());
+    }
+
+    private static Optional<Long> safeEnd(SimulatedMember of, String shard) {
+        return SimulatedCluster.shard(of, shard).map(view -> view.replication().safeEnd());
     }
 }
