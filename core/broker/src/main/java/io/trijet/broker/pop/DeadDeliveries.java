@@ -41,6 +41,8 @@ final class DeadDeliveries {
     /// As a delay level: the broker chooses it.
     private static final int USUAL = 0;
 
+    /// Under overload every pop fails again, for every message.
+    private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
     /// Messages that wait to be copied.
     private static final Tunable MAX_QUEUED = new Tunable("DeadDeliveries.MAX_QUEUED", 4096, 1);
     /// Copies that are not safe yet.
@@ -60,12 +62,14 @@ final class DeadDeliveries {
 
     private final ArrayDeque<Copy> queued = new ArrayDeque<>();
     private boolean isStepDue;
+    private long nextWarningNanos;
 
     DeadDeliveries(ShardContext context, PopParts parts, SubscriptionGroups groups, Consumer<GroupOffset> whenEnded) {
         this.context = context;
         this.parts = parts;
         this.groups = groups;
         this.whenEnded = whenEnded;
+        nextWarningNanos = context.clock().nanos();
     }
 
     /// Whether the delivery was the last one: a message is tried once, and again as often as the group's
@@ -156,6 +160,9 @@ final class DeadDeliveries {
             return;
         }
         sentBack.remove(message); // The next pop tries again.
+        long now = context.clock().nanos();
+        if (now - nextWarningNanos < 0) return;
+        nextWarningNanos = now + WARNING_INTERVAL_NANOS;
         logger.warn("a failed popped message cannot be sent back yet: {} answer={}", message, result.remark());
     }
 
