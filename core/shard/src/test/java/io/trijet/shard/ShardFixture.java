@@ -214,7 +214,7 @@ public final class ShardFixture {
                         wiring,
                         _ -> ""));
 
-        var pending = new PendingAppends(1000, 1 << 20, context.tuning());
+        var pending = new PendingAppends(context);
         var offsets = new NextQueueOffsets(queues, context.tuning());
         appender = new Appender(context, log, replication, pending);
         machine = new StateMachine(context, appender, new StateMemory(config, context.memory()));

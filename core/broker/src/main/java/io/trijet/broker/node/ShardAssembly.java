@@ -2,8 +2,6 @@
 package io.trijet.broker.node;
 
 import static io.trijet.shard.config.Limit.MAX_PENDING_TRANSACTIONS;
-import static io.trijet.shard.config.Limit.MAX_UNACKNOWLEDGED_BYTES;
-import static io.trijet.shard.config.Limit.MAX_UNACKNOWLEDGED_COUNT;
 
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.CheckpointSource;
@@ -195,9 +193,7 @@ final class ShardAssembly {
         var log = stored.log();
         var indexes = stored.indexes();
         var queues = indexes.queues();
-        var limits = config.limits();
-        var pending = new PendingAppends(
-                limits.count(MAX_UNACKNOWLEDGED_COUNT), limits.get(MAX_UNACKNOWLEDGED_BYTES), context.tuning());
+        var pending = new PendingAppends(context);
         var appender = new Appender(context, log, replication, pending);
         var housekeeping = new Housekeeping(
                 context,

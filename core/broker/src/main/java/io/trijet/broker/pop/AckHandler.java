@@ -175,11 +175,16 @@ public final class AckHandler implements Feature {
         else if (delivery == null) reject(exchange, DONE);
         else if (change.invisibleMillis() < 0 || change.invisibleMillis() > PopRules.MAX_INVISIBLE_MILLIS)
             exchange.reject(ResponseCode.INVALID_PARAMETER, PopRules.invisibleTimeFault(change.invisibleMillis()));
-        // Rejected renewals would redeliver what a consumer is working on. Each node limits how many it has in flight.
-        else if (!change.keepsHandle() && !parts.pending().hasRoom(0)) exchange.answer(StateProposals.OVERLOADED);
+        else if (!hasRoom(change)) exchange.answer(StateProposals.OVERLOADED);
         else if (!machine.admission().admitsSplit(delivery))
             exchange.reject(ResponseCode.SYSTEM_BUSY, machine.admission().reject());
         else store(change, message, delivery, exchange);
+    }
+
+    /// Rejected renewals would redeliver what a consumer is working on.
+    private boolean hasRoom(Request.ChangeInvisibleTime change) {
+        var pending = parts.pending();
+        return change.keepsHandle() ? pending.hasReserve() : pending.hasRoom(0);
     }
 
     private void store(Request.ChangeInvisibleTime change, GroupOffset message, Delivery before, Exchange exchange) {

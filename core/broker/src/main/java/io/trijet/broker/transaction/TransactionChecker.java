@@ -77,7 +77,7 @@ final class TransactionChecker implements Feature {
         if (left.hasNext()) context.lane().yieldThen(this::lookOn);
     }
 
-    /// False if the disk has no room to count the checks: nobody is asked then.
+    /// False if there is no room to count the checks: nobody is asked then.
     private boolean lookAtSome() {
         long now = context.clock().nanos();
         int maxChecks = context.config().settings().transactions().maxChecks();

@@ -100,12 +100,11 @@ final class TransactionLog {
         meter.add(BrokerMetric.TRANSACTIONS_UNDECIDED, 1);
     }
 
-    /// Counts that producers were asked about these. False if the disk has no room. The record is exempt from the
-    /// limits of unacknowledged appends: a leader that is always at them would never ask.
+    /// Counts that producers were asked about these. False if there is no room.
     boolean countChecks(List<PendingTransaction> asked) {
         var positions = asked.stream().mapToLong(PendingTransaction::position).toArray();
         var record = HalfMessages.checks(positions, clock.wallMillis(), host);
-        if (append(record, writer::rejectionByDisk, AppendListener.NOBODY) != null) return false;
+        if (append(record, writer::rejectionWithReserve, AppendListener.NOBODY) != null) return false;
         asked.forEach(pending::asked);
         meter.add(BrokerMetric.TRANSACTION_CHECKS, asked.size());
         return true;

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
+import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.config.Limit;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Queue of appended records that wait to become safe, in log order: a ring buffer that grows to its limit.
@@ -14,8 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class PendingAppends {
     private static final Tunable FIRST_CAPACITY = new Tunable("PendingAppends.FIRST_CAPACITY", 1024, 1);
 
+    /// Records beyond the limits, see `hasReserve`.
+    static final int RESERVE_COUNT = 4096;
+
     private final int maxCount;
     private final long maxBytes;
+    private final LongPredicate isBackedUp;
     private long[] ends;
     private long[] deadlines;
     private int[] sizes;
@@ -24,9 +32,22 @@ public final class PendingAppends {
     private int count;
     private long bytes;
 
-    public PendingAppends(int maxCount, long maxBytes, Tuning tuning) {
+    /// In `raft` no record expires, so the leader keeps forwarded requests that their nodes have given up and replaced
+    /// with new ones. Hence there is no room while a record is overdue and the memory for requests is used up.
+    public PendingAppends(ShardContext context) {
+        this(
+                context.config().limits().count(Limit.MAX_UNACKNOWLEDGED_COUNT),
+                context.config().limits().get(Limit.MAX_UNACKNOWLEDGED_BYTES),
+                deadline -> !context.memory().hasRoom(MemoryShare.REQUESTS, 0)
+                        && deadline - context.clock().nanos() <= 0,
+                context.tuning());
+    }
+
+    /// `isBackedUp` takes the deadline of the oldest record.
+    PendingAppends(int maxCount, long maxBytes, LongPredicate isBackedUp, Tuning tuning) {
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
+        this.isBackedUp = isBackedUp;
         int capacity = tuning.get(FIRST_CAPACITY);
         ends = new long[capacity];
         deadlines = new long[capacity];
@@ -36,7 +57,16 @@ public final class PendingAppends {
 
     /// False if another record of this size would exceed a limit. A single one always fits.
     public boolean hasRoom(int size) {
-        return count < maxCount && (count == 0 || bytes + size <= maxBytes);
+        return count < maxCount && (count == 0 || bytes + size <= maxBytes) && !isBackedUp();
+    }
+
+    /// Like `hasRoom`, for small periodic records that would starve at a leader that is always at its limits.
+    public boolean hasReserve() {
+        return count - RESERVE_COUNT < maxCount && !isBackedUp();
+    }
+
+    private boolean isBackedUp() {
+        return count > 0 && isBackedUp.test(deadlines[head]);
     }
 
     /// `end` is the end of the record. The broker's own state changes may exceed the limit.

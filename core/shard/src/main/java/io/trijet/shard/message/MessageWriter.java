@@ -136,9 +136,9 @@ public final class MessageWriter {
         return room.rejection(payloadBytes);
     }
 
-    /// The same for small records of the broker itself, which may exceed the limits of unacknowledged appends.
-    public @Nullable Response rejectionByDisk(int payloadBytes) {
-        return room.rejectionByDisk(payloadBytes);
+    /// The same for small records of the broker itself, see `PendingAppends.hasReserve`.
+    public @Nullable Response rejectionWithReserve(int payloadBytes) {
+        return room.rejectionWithReserve(payloadBytes);
     }
 
     /// Appends messages of one queue atomically, as one record. The caller has checked `Appender.isOpen`, the size

@@ -17,17 +17,22 @@ public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String
     /// Null if there is room for so many bytes.
     @Nullable
     Response rejection(int bytes) {
-        if (!pending.hasRoom(bytes)) {
-            meter.add(BrokerMetric.SENDS_BUSY, 1);
-            return Response.reject(
-                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
-        }
-        return rejectionByDisk(bytes);
+        return pending.hasRoom(bytes) ? rejectionByDisk(bytes) : busy();
     }
 
-    /// Null if the disk has room for so many bytes.
+    /// The same for a record that may use the reserve of `pending`.
     @Nullable
-    Response rejectionByDisk(int bytes) {
+    Response rejectionWithReserve(int bytes) {
+        return pending.hasReserve() ? rejectionByDisk(bytes) : busy();
+    }
+
+    private Response busy() {
+        meter.add(BrokerMetric.SENDS_BUSY, 1);
+        return Response.reject(
+                ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
+    }
+
+    private @Nullable Response rejectionByDisk(int bytes) {
         var why = diskRejection.apply(bytes);
         return why == null ? null : Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, why);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PendingAppendsTest {
     private final List<String> reported = new ArrayList<>();
-    private final PendingAppends waiting = new PendingAppends(10_000, 1_000_000, Tuning.STANDARD);
+    private final PendingAppends waiting = new PendingAppends(10_000, 1_000_000, _ -> false, Tuning.STANDARD);
 
     @Test
     void waiters_are_reported_in_log_order_once_the_log_is_safe_past_their_record() {
@@ -57,7 +57,7 @@ class PendingAppendsTest {
 
     @Test
     void the_count_is_bounded() {
-        var small = new PendingAppends(2, 1_000, Tuning.STANDARD);
+        var small = new PendingAppends(2, 1_000, _ -> false, Tuning.STANDARD);
         small.add(1, 0, 1, AppendListener.NOBODY);
         assertThat(small.hasRoom(1)).isTrue();
         small.add(2, 0, 1, AppendListener.NOBODY);
@@ -65,8 +65,26 @@ class PendingAppendsTest {
     }
 
     @Test
+    void the_reserve_is_bounded() {
+        var small = new PendingAppends(2, 1_000, _ -> false, Tuning.STANDARD);
+        for (int end = 0; end < 10_000 && small.hasReserve(); end++) small.add(end, 0, 1, AppendListener.NOBODY);
+        assertThat(small.count()).isEqualTo(2 + PendingAppends.RESERVE_COUNT);
+    }
+
+    @Test
+    void nothing_fits_behind_a_record_that_is_backed_up() {
+        var stalled = new PendingAppends(100, 1_000, deadline -> deadline < 20, Tuning.STANDARD);
+        assertThat(stalled.hasRoom(1)).isTrue();
+        stalled.add(100, 10, 1, AppendListener.NOBODY);
+        stalled.add(200, 20, 1, AppendListener.NOBODY);
+        assertThat(List.of(stalled.hasRoom(1), stalled.hasReserve())).containsOnly(false);
+        stalled.safe(100, _ -> {});
+        assertThat(List.of(stalled.hasRoom(1), stalled.hasReserve())).containsOnly(true);
+    }
+
+    @Test
     void the_bytes_are_bounded_and_a_lone_waiter_always_fits() {
-        var small = new PendingAppends(100, 1_000, Tuning.STANDARD);
+        var small = new PendingAppends(100, 1_000, _ -> false, Tuning.STANDARD);
         assertThat(small.hasRoom(5_000)).isTrue();
         small.add(1, 0, 600, AppendListener.NOBODY);
         assertThat(small.hasRoom(400)).isTrue();
@@ -88,7 +106,7 @@ class PendingAppendsTest {
     void the_ring_reports_what_a_queue_does_while_it_grows_and_wraps(int seed) {
         record Append(long end, int size) {}
         var random = new Random(seed);
-        var ring = new PendingAppends(10_000, 1_000_000, _ -> seed);
+        var ring = new PendingAppends(10_000, 1_000_000, _ -> false, _ -> seed);
         var model = new ArrayDeque<Append>();
         for (int step = 0; step < 600; step++) {
             var expected = new ArrayList<String>();
