@@ -17,6 +17,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
@@ -53,6 +54,7 @@ public final class QueueLocks implements Feature {
     /// Parts of the shard that locks depend on and are stored with.
     public record Parts(
             Log log,
+            Appender appender,
             Replication replication,
             ShardLeadership leadership,
             StateMachine machine,
@@ -143,6 +145,11 @@ public final class QueueLocks implements Feature {
             }
         }
         renew(asked.group(), held);
+        if (parts.appender.isStalled()) {
+            // A proposal outlives its response, so nothing else limits those of a client that keeps asking.
+            exchange.answer(locked(held));
+            return;
+        }
         var taken = whatFits(asked, wanted);
         if (!taken.isEmpty()) take(asked, held, taken, exchange);
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));

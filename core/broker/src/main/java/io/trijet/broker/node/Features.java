@@ -65,6 +65,7 @@ final class Features {
                 services.context(),
                 new QueueLocks.Parts(
                         services.storage().log(),
+                        services.writing().appender(),
                         services.replication(),
                         services.leadership(),
                         state.machine(),

@@ -211,8 +211,7 @@ public final class PopHandler implements Feature {
             memory.release(batch.bytes());
             answer.reported(outcome);
         };
-        if (machine.propose(batch.change(), waiter)) memory.hold(batch.bytes());
-        else rejectAsFollower(pop.exchange());
+        if (propose(pop, batch.change(), waiter)) memory.hold(batch.bytes());
         waiting.visibleAt(pop.key(), batch.dueMillis());
     }
 
@@ -244,7 +243,14 @@ public final class PopHandler implements Feature {
             machine.propose(
                     new StateChange.OffsetsCommitted(starts.subList(from, from + maxStarts)), AppendListener.NOBODY);
         var last = new StateChange.OffsetsCommitted(starts.subList(from, starts.size()));
-        if (!machine.propose(last, whenStored(pop.exchange(), () -> serve(pop)))) rejectAsFollower(pop.exchange());
+        propose(pop, last, whenStored(pop.exchange(), () -> serve(pop)));
+    }
+
+    /// Rejects the pop and returns false if this node does not lead.
+    private boolean propose(PendingPop pop, StateChange change, AppendListener listener) {
+        if (parts.appender().isOpen()) return machine.propose(change, memory.holdUntilReported(pop, listener));
+        rejectAsFollower(pop.exchange());
+        return false;
     }
 
     private @Nullable Response rejection(PendingPop pop) {
@@ -331,7 +337,7 @@ public final class PopHandler implements Feature {
             pop.exchange().answer(StateProposals.OVERLOADED);
         } else {
             machine.flushOffsets();
-            parts.appender().whenSafe(whenStored(pop.exchange(), answer));
+            parts.appender().whenSafe(memory.holdUntilReported(pop, whenStored(pop.exchange(), answer)));
         }
     }
 

@@ -6,6 +6,7 @@ import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.Limit;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class PopMemory {
     private final int maxDeferred;
     private final Consumer<PendingPop> server;
     private final MemoryAccount copies;
+    private final MemoryAccount uncommitted;
     private final MemoryAccount polls;
     private final ArrayDeque<PendingPop> deferred = new ArrayDeque<>();
     private final int maxBytes;
@@ -40,6 +42,7 @@ final class PopMemory {
         lane = context.lane();
         maxDeferred = context.config().limits().count(Limit.MAX_WAITING_PULLS);
         copies = context.memory().open(MemoryShare.REQUESTS);
+        uncommitted = context.memory().open(MemoryShare.REQUESTS);
         polls = context.memory().open(MemoryShare.POLLS);
     }
 
@@ -57,6 +60,16 @@ final class PopMemory {
         polls.reserve(pop.roughBytes());
         deferred.add(pop);
         return Optional.empty();
+    }
+
+    /// Counts the pop itself until the returned listener is called.
+    AppendListener holdUntilReported(PendingPop pop, AppendListener listener) {
+        int bytes = pop.roughBytes();
+        uncommitted.reserve(bytes);
+        return outcome -> {
+            uncommitted.release(bytes);
+            listener.reported(outcome);
+        };
     }
 
     void hold(long bytes) {

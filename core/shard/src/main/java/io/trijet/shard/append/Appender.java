@@ -166,6 +166,11 @@ public final class Appender {
         return waiting.count() == 0 ? 0 : clock.nanos() - (waiting.firstDeadlineNanos() - timeoutNanos);
     }
 
+    /// True while the oldest pending record is overdue, which can last only in `raft`.
+    public boolean isStalled() {
+        return longestWaitNanos() > timeoutNanos;
+    }
+
     public void acknowledgement(Acknowledgement acknowledgement) {
         if (acknowledgement == Acknowledgement.STORED_ONLY) waiting.broadcast(AppendOutcome.NO_REPLICA);
     }
