@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// Ports for the servers of a test. Not from the range from which the system takes those of outgoing connections, or
 /// one of these might have the port before the server does.
 public final class FreePort {
-    private static final int FIRST = 10_000, END = 32_768;
+    /// Below the blocks of test clusters, whose ports are unbound while a node restarts.
+    private static final int FIRST = 10_000, END = 20_000;
+
     private static final Set<Integer> given = ConcurrentHashMap.newKeySet();
     private static @Nullable FileChannel claims;
 

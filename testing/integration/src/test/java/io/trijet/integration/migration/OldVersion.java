@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.migration;
 
+import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.peer.PeerJars;
 import io.trijet.harness.peer.PeerProduct;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +61,11 @@ enum OldVersion {
                 .inheritIO()
                 .start();
         if (maven.waitFor() != 0) throw new IOException("Maven could not fetch Apache RocketMQ " + number);
-        Files.move(part.resolve("lib"), jars);
+        try {
+            Files.move(part.resolve("lib"), jars);
+        } catch (FileAlreadyExistsException _) {
+            // A test beside this one has fetched them too.
+        }
+        ClusterDirectory.deleteTree(part);
     }
 }
