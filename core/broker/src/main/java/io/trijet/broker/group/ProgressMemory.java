@@ -6,6 +6,7 @@ import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestMemory;
 
 /// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
 /// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
@@ -42,6 +43,8 @@ final class ProgressMemory {
 
         private Reservation(Exchange exchange) {
             this.exchange = exchange;
+            heldBytes = RequestMemory.headBytes(exchange.request());
+            account.reserve(heldBytes);
         }
 
         /// Returns false, and rejects the query as busy, if there is no room.

@@ -68,6 +68,29 @@ final class BusyLeaderTest {
     }
 
     @Test
+    void queries_without_a_result_count_and_a_long_stall_is_busy_despite_free_memory() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        world.createTopic("T", 1);
+        var leader = world.leader();
+        var memory = leader.broker().parts().environment().memory();
+        var query = Fields.of("consumerGroup", "nobody");
+
+        world.postSend(leader, world.connect(), "T", 0, "stalled", "");
+        stallWith(world, line -> world.post(leader, line, RequestCode.GET_CONSUME_STATS, query));
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isBetween(3L << 20, 4L << 20);
+        world.world.runFor(3 * SECOND);
+        assertThat(world.ask(leader, world.connect(), RequestCode.GET_CONSUME_STATS, query)
+                        .code())
+                .isEqualTo(ResponseCode.SYSTEM_BUSY);
+
+        endStall(world);
+        assertThat(memory.usedBytes(MemoryShare.REQUESTS)).isZero();
+        assertThat(world.ask(leader, world.connect(), RequestCode.GET_CONSUME_STATS, query)
+                        .code())
+                .isZero();
+    }
+
+    @Test
     void lock_requests_do_not_pile_up_while_commits_stall() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);

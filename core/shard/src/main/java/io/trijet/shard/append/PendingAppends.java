@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
+import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
@@ -21,6 +22,8 @@ public final class PendingAppends {
     /// Records beyond the limits, see `hasReserve`.
     static final int RESERVE_COUNT = 4096;
 
+    private static final long MAX_OVERDUE_NANOS = 30_000_000_000L;
+
     private final int maxCount;
     private final long maxBytes;
     private final LongPredicate isBackedUp;
@@ -32,14 +35,11 @@ public final class PendingAppends {
     private int count;
     private long bytes;
 
-    /// In `raft` no record expires, so the leader keeps forwarded requests that their nodes have given up and replaced
-    /// with new ones. Hence there is no room while a record is overdue and the memory for requests is used up.
     public PendingAppends(ShardContext context) {
         this(
                 context.config().limits().count(Limit.MAX_UNACKNOWLEDGED_COUNT),
                 context.config().limits().get(Limit.MAX_UNACKNOWLEDGED_BYTES),
-                deadline -> !context.memory().hasRoom(MemoryShare.REQUESTS, 0)
-                        && deadline - context.clock().nanos() <= 0,
+                deadline -> isTooLate(context.clock().nanos() - deadline, context.memory()),
                 context.tuning());
     }
 
@@ -67,6 +67,12 @@ public final class PendingAppends {
 
     private boolean isBackedUp() {
         return count > 0 && isBackedUp.test(deadlines[head]);
+    }
+
+    /// In `raft` no record expires, so the leader keeps requests that their senders have given up and replaced with new
+    /// ones. The time limit bounds what they keep alive outside the budget, such as cancelled gRPC calls.
+    private static boolean isTooLate(long overdueNanos, MemoryBudget memory) {
+        return overdueNanos >= MAX_OVERDUE_NANOS || (overdueNanos >= 0 && !memory.hasRoom(MemoryShare.REQUESTS, 0));
     }
 
     /// `end` is the end of the record. The broker's own state changes may exceed the limit.

@@ -14,6 +14,8 @@ public final class RequestMemory {
     /// The objects of a request and of its pending response, without their texts.
     private static final int OBJECT_BYTES = 640;
 
+    /// An entry of a gRPC acknowledgement and its result, which are kept even if the call is cancelled.
+    private static final int ACK_ENTRY_BYTES = 448;
     /// Requests up to this size, other than sends, are admitted at the budget: most of them free memory.
     private static final int SMALL_BYTES = 4 << 10;
 
@@ -56,14 +58,14 @@ public final class RequestMemory {
     }
 
     public void hold(ArrivedRequest request) {
-        account.reserve(heapBytes(request));
+        account.reserve(heapBytes(request) + entryBytes(request));
         if (!request.isPoll())
             request.connection()
                     .requestBegan(headBytes(request) + request.body().byteSize());
     }
 
     public void release(ArrivedRequest request) {
-        account.release(heapBytes(request));
+        account.release(heapBytes(request) + entryBytes(request));
         if (!request.isPoll())
             request.connection()
                     .requestEnded(headBytes(request) + request.body().byteSize());
@@ -77,8 +79,14 @@ public final class RequestMemory {
         return headBytes(request) + (send.isBatch() ? body.byteSize() / 3 : 0);
     }
 
+    private static long entryBytes(ArrivedRequest request) {
+        return request.submission() != null && request.content() instanceof Request.AcknowledgeBatch(var batch)
+                ? (long) ACK_ENTRY_BYTES * batch.entries().size()
+                : 0;
+    }
+
     /// Fields are kept both encoded and decoded.
-    private static long headBytes(ArrivedRequest request) {
+    public static long headBytes(ArrivedRequest request) {
         return OBJECT_BYTES + 2L * request.fields().bytes();
     }
 }
