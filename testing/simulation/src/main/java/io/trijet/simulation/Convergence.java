@@ -33,8 +33,14 @@ final class Convergence {
                                 .flatMap(leader -> leader.replicas().positions(name))
                                 .filter(shard -> shard.indexedEnd() >= shard.end())
                                 .isPresent())
-                && cluster.members().stream()
-                        .allMatch(member -> member.machine().meter().gauge(BrokerMetric.TRANSACTIONS_PENDING) == 0);
+                && pendingTransactions() == 0;
+    }
+
+    /// According to the gauges.
+    long pendingTransactions() {
+        return cluster.members().stream()
+                .mapToLong(member -> member.machine().meter().gauge(BrokerMetric.TRANSACTIONS_PENDING))
+                .sum();
     }
 
     boolean replicasAreEqual() {

@@ -108,7 +108,7 @@ final class SimulatedLoad {
     }
 
     /// Ends the load: nothing more is sent, every transaction is decided, and consumers read to the end.
-    void finish(BooleanSupplier isNothingPending) {
+    void finish(Convergence convergence) {
         var world = cluster.world();
         producers.forEach(SimulatedProducer::stop);
         delayed.forEach(DelayedProducer::stop);
@@ -119,12 +119,17 @@ final class SimulatedLoad {
         demandEnd("transactions finish", transactions);
         // Leaders look once a second.
         if (!transactions.isEmpty()) world.runFor(2 * RunPlan.SECOND);
-        demands.demand("every transaction is decided", FINISH_NANOS, isNothingPending);
+        // With room for one append and one waiting decision, each round of checks decides only one transaction.
+        boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
+        demands.demand(
+                "every transaction is decided",
+                FINISH_NANOS,
+                convergence::nothingIsPending,
+                () -> isThrottled ? -convergence.pendingTransactions() : 0);
 
         pops.finish();
         if (!delayed.isEmpty()) world.runUntil(deliveredNanos);
         // With room for one append, a filtering group skips only a few messages per second.
-        boolean isThrottled = plan.faults().contains(Fault.LOW_LIMITS);
         demands.demand(
                 "every popped message is done",
                 FINISH_NANOS,

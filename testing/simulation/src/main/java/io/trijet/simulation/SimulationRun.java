@@ -260,7 +260,7 @@ final class SimulationRun {
         burst.finish();
         fifo.finish();
         version5.endTransactions();
-        load.finish(convergence::nothingIsPending);
+        load.finish(convergence);
         failing.finish();
         version5.finish();
         // The last offset commits are still to be written.
