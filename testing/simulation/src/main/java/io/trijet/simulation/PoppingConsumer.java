@@ -34,6 +34,8 @@ final class PoppingConsumer extends SimulatedApplication {
 
     /// True if the last pop was rejected for overload, which does not say whether messages are left.
     private boolean isOverloaded;
+    /// The first rejection for `max-invisible-per-group` since the last message.
+    private long atLimitNanos = Long.MAX_VALUE;
 
     PoppingConsumer(SimulatedClient caller, PopGroup group, ClientHistory history) {
         super(caller, group.topic(), "popping consumer " + caller.self() + " " + group);
@@ -52,6 +54,11 @@ final class PoppingConsumer extends SimulatedApplication {
 
     boolean isDone() {
         return !group.acknowledges() || (isFinishing && !isOverloaded && world.nanos() - busyNanos > QUIET_NANOS);
+    }
+
+    /// True if its group has been at its limit of invisible messages for longer than any invisible time.
+    boolean isHeldAtLimit() {
+        return world.nanos() - QUIET_NANOS > atLimitNanos;
     }
 
     @Override
@@ -101,6 +108,7 @@ final class PoppingConsumer extends SimulatedApplication {
             case SimulatedClient.Reply.Answered(var frame)
             when frame.code() == ResponseCode.SUCCESS -> {
                 busyNanos = world.nanos();
+                atLimitNanos = Long.MAX_VALUE;
                 count(messages);
                 if (group.acknowledges()) use(leader, messages);
                 // A filter or a low limit may leave one message for each pop, of thousands.
@@ -115,6 +123,8 @@ final class PoppingConsumer extends SimulatedApplication {
             when frame.code() == ResponseCode.POLLING_FULL -> world.after(AFTER_FAILURE_NANOS, this::next);
             case SimulatedClient.Reply.Answered(var frame) -> {
                 if (frame.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) situations.met(Situation.POP_REFUSED);
+                if (isFinishing && String.valueOf(frame.remark()).contains("max-invisible-per-group"))
+                    atLimitNanos = Math.min(atLimitNanos, world.nanos());
                 later();
             }
             case SimulatedClient.Reply.NotSent _ -> later();

@@ -84,8 +84,9 @@ final class SimulatedPops {
         consumers.forEach(PoppingConsumer::finish);
     }
 
+    /// Messages that a wrong clock keeps invisible can use up a low limit of their group.
     boolean areDone() {
-        return consumers.stream().allMatch(PoppingConsumer::isDone)
+        return consumers.stream().allMatch(each -> each.isDone() || (!isTimeKnown() && each.isHeldAtLimit()))
                 && absent.map(AbsentGroup::isDone).orElse(true);
     }
 
