@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Works out which messages one record takes from consumer groups, from the state before that record. It changes
 /// nothing. Owned by the shard's lane, for one call on the leader.
@@ -87,10 +86,14 @@ final class DropTally {
     }
 
     private void offsetsDeleted(String group, String topic) {
-        var all = new TreeSet<>(QueueKey.ofTopic(queues.ranges(), topic).keySet());
-        // The first messages of a queue may not be indexed yet.
-        all.addAll(QueueKey.ofTopic(state.offsetsOf(group), topic).keySet());
-        for (var queue : all) {
+        var offsets = state.offsetsOf(group);
+        var behind = new ArrayList<QueueKey>();
+        for (var queue : QueueKey.ofTopic(queues.ranges(), topic).keySet())
+            if (!offsets.containsKey(queue)) behind.add(queue);
+        // The last messages of a queue may not be indexed yet.
+        for (var offset : QueueKey.ofTopic(offsets, topic).entrySet())
+            if (offset.getValue() < writer.nextOffset(offset.getKey())) behind.add(offset.getKey());
+        for (var queue : behind) {
             var account = account(group, queue);
             expired(group, queue, account, Long.MAX_VALUE);
             add(Drop.of(group, topic, DropReason.DELETION, account.unread()));
