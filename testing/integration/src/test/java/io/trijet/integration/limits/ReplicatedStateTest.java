@@ -86,7 +86,7 @@ final class ReplicatedStateTest {
             for (int count = 0; count < MAX_TRANSACTIONS; count += 1000) sent.add(client.pipeline(1000, _ -> half));
             sent.forEach(PoppingGroup::requireDone);
             TestCluster.await("all to be counted")
-                    .until(() -> cluster.usedBytes(cluster.leader(), "state") >= 128L * MAX_TRANSACTIONS);
+                    .until(() -> cluster.usedBytes(cluster.leader(), "state") >= 184L * MAX_TRANSACTIONS);
 
             var rejected = client.call(half);
             assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
