@@ -268,6 +268,8 @@ public final class Housekeeping {
         long position = Math.min(nextStart(), awaitedStart);
         awaitedStart = Long.MAX_VALUE;
         if (position <= Math.max(loggedStart, sources.log.startPosition())) return;
+        // An earlier leader's start still applies. With a lower one, retries between the two would not be kept.
+        if (position < wantedStart) return;
         if (!mayBeginAt.test(position)) {
             awaitedStart = position;
             hasRetained = false;

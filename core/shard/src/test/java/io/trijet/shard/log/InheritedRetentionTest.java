@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.state.StateChange;
+import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,44 @@ final class InheritedRetentionTest {
         shard.send("logs", 2 * ShardFixture.MESSAGES_PER_SEGMENT);
         shard.age(Duration.ofHours(3));
         shard.on(() -> assertThat(shard.indexes.queues().topicStarts()).doesNotContainKey(RETRIES));
+    }
+
+    @Test
+    void a_new_leader_with_an_older_checkpoint_keeps_the_retries_below_the_logged_start() throws IOException {
+        var pair = ShardFixture.pair();
+        var leader = pair.leader();
+        var successor = pair.follower();
+        leader.retainHours("audit", 10);
+        leader.send(RETRIES, ShardFixture.MESSAGES_PER_SEGMENT + 1);
+        freezeCheckpoints(successor);
+        leader.send("logs", ShardFixture.MESSAGES_PER_SEGMENT);
+        leader.startHousekeeping();
+        leader.age(Duration.ofHours(3));
+        var owed = new StateChange.GroupOffset("g", new QueueKey(RETRIES, 0), ShardFixture.MESSAGES_PER_SEGMENT);
+        leader.propose(new StateChange.OffsetsCommitted(List.of(owed)));
+        leader.runSeconds(1);
+
+        successor.on(() -> successor.replication.promote(false, _ -> {}));
+        successor.runSeconds(5);
+        assertThat(successor.appender.isOpen()).isTrue();
+        successor.startHousekeeping();
+        successor.runSeconds(5);
+        successor.checkpointer.forget();
+        successor.runSeconds(8);
+
+        for (var replica : List.of(leader, successor)) {
+            assertThat(replica.log.startPosition()).isEqualTo(2 * ShardFixture.SEGMENT_BYTES);
+            assertThat(replica.minOffset(RETRIES)).isLessThanOrEqualTo(owed.queueOffset());
+        }
+    }
+
+    /// The log is kept from the older of two checkpoints on.
+    private static void freezeCheckpoints(ShardFixture replica) {
+        for (int i = 0; i < 2; i++) {
+            replica.on(replica.checkpointer::tick);
+            replica.runSeconds(1);
+        }
+        replica.checkpointer.pause();
     }
 
     @Test
