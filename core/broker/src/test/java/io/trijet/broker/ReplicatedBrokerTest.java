@@ -469,7 +469,7 @@ class ReplicatedBrokerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_replica_that_gives_up_a_rotted_range_needs_a_snapshot_only_for_kept_messages(boolean isKept) {
+    void a_replica_that_gives_up_a_rotted_range_needs_no_snapshot(boolean isKept) {
         cluster = new TestCluster(
                 ReplicationMode.SYNC,
                 3,
@@ -511,7 +511,7 @@ class ReplicatedBrokerTest {
 
         assertThat(follower.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
                 .isOne();
-        assertThat(follower.machine.meter().count(ReplicationMetric.RESEEDED)).isEqualTo(isKept ? 1 : 0);
+        assertThat(follower.machine.meter().count(ReplicationMetric.RESEEDED)).isZero();
         assertThat(follower.shard().damage()).isEmpty();
         assertThat(follower.shard().queues()).isEqualTo(cluster.node(0).shard().queues());
         follower.cutPower();

@@ -117,6 +117,9 @@ public interface Replication extends AutoCloseable {
         /// not reach that far; the listener then receives `emptied`.
         boolean begun(long position);
 
+        /// After `begun`: false only if no message below `position` outlives the log, so none has to be fetched.
+        boolean mayKeepBelow(long position);
+
         /// The log continues at `position`, or restarts there, and no state is left: all derived state is
         /// invalid, and nothing can be served until `restored` or `truncated` provides the state.
         void emptied(long position);

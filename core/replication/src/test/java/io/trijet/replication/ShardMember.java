@@ -381,6 +381,11 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     }
 
     @Override
+    public boolean mayKeepBelow(long position) {
+        return true;
+    }
+
+    @Override
     public boolean begun(long position) {
         return false;
     }

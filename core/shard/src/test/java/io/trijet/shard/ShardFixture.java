@@ -377,6 +377,11 @@ public final class ShardFixture {
         }
 
         @Override
+        public boolean mayKeepBelow(long position) {
+            return true;
+        }
+
+        @Override
         public boolean begun(long position) {
             return false;
         }

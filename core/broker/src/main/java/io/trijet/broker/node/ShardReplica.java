@@ -237,10 +237,15 @@ final class ShardReplica implements Replication.Listener {
 
     @Override
     public boolean begun(long position) {
-        boolean isAnyKept = TopicRetention.mayKeepBelow(services.storage().queues(), position);
-        if (isAnyKept || services.storage().housekeeping().needed() < position) return false;
+        if (services.storage().housekeeping().needed() < position) return false;
+        services.storage().housekeeping().forgetCopies();
         parts.orStop(() -> parts.indexes().deleteBelow(position));
         return true;
+    }
+
+    @Override
+    public boolean mayKeepBelow(long position) {
+        return TopicRetention.mayKeepBelow(services.storage().queues(), position);
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.trijet.replication.ReplicationMode;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A follower gives up a corrupt range because another follower has deleted it, before it hears from the leader.
 final class AbandonedRepairTest {
@@ -21,13 +23,24 @@ final class AbandonedRepairTest {
 
     @Test
     void it_gets_the_retries_that_were_kept_meanwhile() {
+        assertKeptMeanwhile("%RETRY%g");
+    }
+
+    @Test
+    void it_gets_the_messages_of_a_topic_whose_retention_was_raised_meanwhile() {
+        world.createTopic("kept", 1);
+
+        assertKeptMeanwhile("kept");
+    }
+
+    private void assertKeptMeanwhile(String topic) {
         var followers = IntStream.range(0, 3)
                 .mapToObj(world::node)
                 .filter(node -> !node.leads())
                 .toList();
         var damaged = followers.getFirst();
         world.send("T", 0, "the oldest message");
-        world.send("%RETRY%g", 0, "owed");
+        world.send(topic, 0, "owed");
         fill(18);
         world.network.isolate(damaged.config.self());
         damaged.rot("the oldest message");
@@ -44,9 +57,44 @@ final class AbandonedRepairTest {
         world.network.healAll();
         world.world.runFor(30 * SECOND);
 
-        assertThat(ConsumerWorld.bodies(pull(world.leader(), "%RETRY%g"))).containsExactly("owed");
+        assertThat(ConsumerWorld.bodies(pull(world.leader(), topic))).containsExactly("owed");
         assertThat(damaged.broker().view().shards().getFirst().queues())
                 .isEqualTo(world.leader().broker().view().shards().getFirst().queues());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"%RETRY%g, false", "%RETRY%g, true", "kept, false", "kept, true"})
+    void it_gets_the_kept_messages_and_votes_while_the_leader_is_dead(String topic, boolean knowsRetention) {
+        world.createTopic("kept", 1);
+        if (knowsRetention) world.createTopic("kept", 1, "+reserve.time=720");
+        var followers = IntStream.range(0, 3)
+                .mapToObj(world::node)
+                .filter(node -> !node.leads())
+                .toList();
+        var damaged = followers.getFirst();
+        world.send("T", 0, "the oldest message");
+        world.send(topic, 0, "owed");
+        fill(18);
+        world.network.isolate(damaged.config.self());
+        damaged.rot("the oldest message");
+        pull(damaged, "T");
+        world.createTopic("kept", 1, "+reserve.time=720");
+        fill(7);
+
+        world.leader().kill();
+        damaged.kill();
+        damaged.start();
+        world.network.healAll();
+        world.world.runFor(180 * SECOND);
+
+        assertThat(damaged.machine.meter().count(ReplicationMetric.RANGES_GIVEN_UP))
+                .isOne();
+        assertThat(followers.stream().anyMatch(node -> node.leads()))
+                .as("a leader")
+                .isTrue();
+        assertThat(damaged.machine.meter().count(ReplicationMetric.RESEEDED)).isZero();
+        followers.getLast().kill();
+        assertThat(ConsumerWorld.bodies(pull(damaged, topic))).containsExactly("owed");
     }
 
     private void fill(int count) {

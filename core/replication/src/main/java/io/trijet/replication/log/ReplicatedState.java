@@ -82,9 +82,9 @@ public final class ReplicatedState {
                 && latest.get().position() <= position;
     }
 
-    /// False while the broker's state has yet to come from a leader.
+    /// False while the broker's state has yet to come from a leader, or kept messages from any member.
     public boolean isHere() {
-        return isHere;
+        return isHere && !kept.isIncomplete();
     }
 
     /// True while a snapshot is decoded, which needs nothing more from other members.
@@ -107,7 +107,8 @@ public final class ReplicatedState {
         owner.listener().emptied(log.startPosition());
     }
 
-    /// What lies below the point where another log begins is kept nowhere, and cannot be read here: it goes.
+    /// What lies below the point where another log begins cannot be read here: it goes.
+    /// What the others have kept of it is then fetched by `KeptFetch`, which needs no leader.
     /// If the broker cannot keep its state then, that has to come from a leader. False if nothing went: a
     /// state is on its way, or the log is not safe so far.
     public boolean giveUpBelow(LogPoint first) throws IOException {
@@ -118,11 +119,11 @@ public final class ReplicatedState {
         kept.passedOver();
         boolean begins = log.beginAt(first);
         if (begins && !begun(first.position())) emptyState();
-        else if (wasWhole) kept.complete();
+        else if (wasWhole && (!begins || !owner.listener().mayKeepBelow(first.position()))) kept.complete();
         return begins;
     }
 
-    /// True if the broker goes on with what it has, which is all that must be kept of what lies below `position`.
+    /// True if the broker goes on with its state, without the records below `position`.
     private boolean begun(long position) throws IOException {
         return isHere && hasCheckpoint(log.end()) && owner.listener().begun(position);
     }

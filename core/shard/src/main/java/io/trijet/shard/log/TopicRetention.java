@@ -151,14 +151,11 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Whether replicas whose logs begin at `position` may keep messages below it. An heir gets its start just before
-    /// the log does, so that is unknown until the log's start is indexed.
+    /// Whether replicas whose logs begin at `position` may keep messages below it. A topic may get its start just
+    /// before the log does, so that is unknown until the log's start is indexed.
     public static boolean mayKeepBelow(ConsumeQueues queues, long position) {
-        if (queues.topicStarts().values().stream().anyMatch(start -> start <= queues.logStart())) return true;
         return queues.logStart() < position
-                && queues.ranges().keySet().stream()
-                        .filter(queue -> InheritedRetention.isHeir(queue.topic()))
-                        .anyMatch(queue -> queues.minOffset(queue) < queues.maxOffset(queue));
+                || queues.topicStarts().values().stream().anyMatch(start -> start <= queues.logStart());
     }
 
     /// Lets an heir begin at its first needed message, if the log is about to lose that, and otherwise with the log.

@@ -245,6 +245,7 @@ public final class KeptArchive implements ArchivedRecords {
     /// Replaces local copies with the index of the next archived file that is still complete locally, or whose
     /// index is damaged. Call periodically.
     public void replaceNext() {
+        if (kept.isIncomplete()) return;
         if (copying != null || archive.isEmpty() || context.clock().nanos() - restUntilNanos < 0) return;
         var here = new TreeSet<Long>();
         for (var file : kept.files())

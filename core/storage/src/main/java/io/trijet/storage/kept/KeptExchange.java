@@ -7,10 +7,10 @@ import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,9 +25,6 @@ public final class KeptExchange {
     /// The temporary name of a file that is being taken.
     static final String NAME = "taking";
 
-    /// A file of this name says that something is missing in the others.
-    private static final String INCOMPLETE = "incomplete";
-
     private static final long NO_FILE = -1;
 
     private final StorageContext context;
@@ -38,12 +35,11 @@ public final class KeptExchange {
     /// Null while no file is being taken.
     private @Nullable Taking taking;
 
-    private boolean isIncomplete;
     private long takenTo;
 
     /// The shard that messages are kept of.
     public interface Shard {
-        /// Messages of these topics came from another member.
+        /// Messages of these topics came from another member, or were deleted to be fetched again.
         void taken(Set<String> topics);
 
         /// True if what must be kept of records below `position` is in files, although the log may still have
@@ -108,7 +104,6 @@ public final class KeptExchange {
         this.log = log;
         this.kept = kept;
         this.shard = shard;
-        isIncomplete = kept.disk().exists(INCOMPLETE);
         this.failed = failed;
     }
 
@@ -116,7 +111,7 @@ public final class KeptExchange {
 
     /// What comes next: a file, at most `maxBytes` of it, if there is one. `isCurrent`: no log is more recent.
     public KeptFetchResponse after(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
-        boolean canReport = !isIncomplete && ask.point().record() < log.writtenEnd();
+        boolean canReport = !isIncomplete() && ask.point().record() < log.writtenEnd();
         if (!canReport) return new KeptFetchResponse.Whole(0);
         if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptFetchResponse.Whole(0);
         if (!isKnown(ask.point()))
@@ -229,28 +224,26 @@ public final class KeptExchange {
 
     /// True if this member does not have everything that must be kept: its log has passed over something.
     public boolean isIncomplete() {
-        return isIncomplete;
+        return kept.isIncomplete();
     }
 
     /// The log is to begin further on than retention has come here. Durable on return.
     public void passedOver() throws IOException {
-        if (isIncomplete) return;
-        kept.disk().replace(INCOMPLETE, MemorySegment.ofArray(new byte[0]));
-        isIncomplete = true;
+        kept.markIncomplete(true);
     }
 
     /// Everything is here that must be kept of records below the log's start. Durable on return.
     public void complete() throws IOException {
-        if (!isIncomplete) return;
-        kept.disk().delete(INCOMPLETE);
-        kept.disk().fsyncNames();
-        isIncomplete = false;
+        kept.markIncomplete(false);
     }
 
     /// Deletes what is kept here: it is of another log.
     public void clear() throws IOException {
         forget();
+        var topics = new TreeSet<String>();
+        kept.files().forEach(file -> topics.addAll(file.topics()));
         kept.clear();
+        if (!topics.isEmpty()) shard.taken(topics);
     }
 
     /// Receives a piece of the file that follows the position `from`. A damaged file is accepted only if

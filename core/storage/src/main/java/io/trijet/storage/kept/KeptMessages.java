@@ -32,6 +32,8 @@ import java.util.function.ToLongFunction;
 public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
+    /// A file of this name says that something is missing in the others.
+    private static final String INCOMPLETE = "incomplete";
     /// Above this number files are open only while they are read.
     private static final Tunable MAX_OPEN = new Tunable("KeptMessages.MAX_OPEN", 16, 1);
 
@@ -46,6 +48,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private final ArrayList<KeptFile> open = new ArrayList<>();
     private long nextSequence;
     private long bytes;
+    private boolean isIncomplete;
     private ArchivedRecords archive = ArchivedRecords.NONE;
     /// Files of which a part counts no longer are written again without it.
     private boolean areCutFilesWritten;
@@ -57,6 +60,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         damage = new KeptDamage(context, disk, files);
         scrub = new KeptScrub(context.clock(), this);
         peerCopies = new PeerCopies(disk);
+        isIncomplete = disk.exists(INCOMPLETE);
     }
 
     /// For files that are only given to others, or taken.
@@ -118,6 +122,23 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     void continueInto(ArchivedRecords records, boolean isOpen) {
         archive = records;
         areCutFilesWritten = isOpen;
+    }
+
+    /// True while files must be fetched. The fetch continues after the last file, so nothing else may add one.
+    boolean isIncomplete() {
+        return isIncomplete;
+    }
+
+    /// Durable on return.
+    void markIncomplete(boolean now) throws IOException {
+        if (now == isIncomplete) return;
+        if (now) {
+            disk.replace(INCOMPLETE, MemorySegment.ofArray(new byte[0]));
+        } else {
+            disk.delete(INCOMPLETE);
+            disk.fsyncNames();
+        }
+        isIncomplete = now;
     }
 
     Disk disk() {

@@ -99,7 +99,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// True if the log may be deleted below `position`. Otherwise what must be kept of it is being copied, and
     /// `whenKept` runs once that is done, if it can be.
     public boolean isKeptBelow(long position, Runnable whenKept) throws IOException {
-        if (awaitsState) return false;
+        if (awaitsState || kept.isIncomplete()) return false;
         return position <= keptTo
                 || copy(topicsFrom(position - 1), position, () -> {
                     keptTo = position;
@@ -196,9 +196,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         if (count > 0) LOG.info("files of kept messages deleted count={}", count);
     }
 
-    /// False while the state is on its way from a leader.
+    /// False while the state is on its way from a leader, or files from any member.
     private boolean knowsTopics() {
-        return !awaitsState && queues.logStart() >= log.startPosition();
+        return !awaitsState && !kept.isIncomplete() && queues.logStart() >= log.startPosition();
     }
 
     private void repairSoon() {
