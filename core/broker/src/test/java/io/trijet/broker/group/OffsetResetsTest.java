@@ -202,6 +202,19 @@ final class OffsetResetsTest {
     }
 
     @Test
+    void a_stalled_consumer_does_not_undo_a_rewind_by_reconnecting() {
+        reset(0);
+        follow(8, 0);
+        pass(40, () -> {
+            commit(consumer, 8);
+            pull(consumer, 10);
+        });
+        var reconnected = world.connect();
+        commit(reconnected, 8);
+        assertThat(pull(reconnected, 10)).isEqualTo("moved to 0");
+    }
+
+    @Test
     void a_new_owner_starts_at_once_and_the_previous_one_cannot_undo_the_reset() {
         reset(3);
         var next = world.connect();
