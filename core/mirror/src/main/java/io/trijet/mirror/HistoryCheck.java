@@ -59,7 +59,7 @@ final class HistoryCheck {
         hasSeenLoss = false;
     }
 
-    private CompletableFuture<Boolean> holdsAtSource(Bookmark bookmark) {
+    CompletableFuture<Boolean> holdsAtSource(Bookmark bookmark) {
         return lastRead(bookmark).thenApply(result -> !(result instanceof PlaceLookup.Result.Missing));
     }
 

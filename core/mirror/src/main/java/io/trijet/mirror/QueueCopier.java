@@ -39,6 +39,8 @@ final class QueueCopier {
     private final QueueProgress progress;
     private final Backlog backlog;
     private long seenEnd;
+    /// The last page was requested at this time or later.
+    private long askedNanos;
     private int maxAtOnce;
     private long copiedCount;
     private long copiedBytes;
@@ -85,6 +87,7 @@ final class QueueCopier {
     private CompletableFuture<Void> step() {
         if (!progress.isSure()) return shared.turns.take(progress::resume).thenRun(() -> seenEnd = nextOffset());
         long nextOffset = nextOffset();
+        askedNanos = parts.timer().nanos();
         if (nextOffset < seenEnd)
             return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::got));
         // Only a queue that was just read successfully long-polls: the others must report a success first.
@@ -146,12 +149,22 @@ final class QueueCopier {
         long[] bytes = {bytes(read)};
         return Steps.during(
                         () -> after(read) < seenEnd && bytes[0] < CopyBatch.MAX_BYTES && read.size() < maxAtOnce,
-                        () -> parts.source().read(from, after(read)).thenAccept(pulled -> {
+                        () -> readAfter(read.getLast()).thenAccept(pulled -> {
                             seenEnd = pulled.messages().isEmpty() ? after(read) : pulled.end();
                             read.addAll(pulled.messages());
                             bytes[0] += bytes(pulled.messages());
                         }))
                 .thenApply(_ -> read);
+    }
+
+    /// Only a batch's last message becomes evidence, so all its pages must come from one history.
+    private CompletableFuture<SiteQueues.Pulled> readAfter(StoredMessage last) {
+        long sinceNanos = askedNanos;
+        askedNanos = parts.timer().nanos();
+        return parts.source().read(from, last.queueOffset() + 1).thenCompose(pulled -> {
+            boolean mayHaveChanged = parts.timer().nanos() - sinceNanos >= MirrorParts.HISTORY_CHANGE.toNanos();
+            return (mayHaveChanged ? progress.confirmRead(last) : Steps.done()).thenApply(_ -> pulled);
+        });
     }
 
     private static long after(List<StoredMessage> messages) {

@@ -3,6 +3,7 @@ package io.trijet.mirror;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.trijet.protocol.message.StoredMessage;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -76,6 +77,11 @@ final class QueueProgress {
     /// Fails unless both sites still have the evidence.
     CompletableFuture<Void> confirm() {
         return holds().thenAccept(QueueProgress::require);
+    }
+
+    /// Fails if the source has lost this message, which was read and is not yet copied.
+    CompletableFuture<Void> confirmRead(StoredMessage message) {
+        return history.holdsAtSource(bookmark().after(message)).thenAccept(QueueProgress::require);
     }
 
     CompletableFuture<Void> confirmDestination() {

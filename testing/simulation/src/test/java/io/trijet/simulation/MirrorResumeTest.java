@@ -33,6 +33,19 @@ final class MirrorResumeTest {
         assertThat(mirror.destination.ids("m")).isEqualTo(sent);
     }
 
+    @Test
+    void nothing_is_skipped_if_the_source_is_rebuilt_between_two_pulls_of_one_batch() {
+        mirror.source.send("lost", 40, 20);
+        var rebuilt = new MirrorScene.Site();
+        rebuilt.pass(2_000);
+        var sent = rebuilt.send("m", 40, 20);
+        mirror.source.replaceAt(call -> "32".equals(call.fields().get("queueOffset")), rebuilt);
+
+        mirror.runOnce(Scene.TOPIC);
+
+        assertThat(mirror.destination.ids("m")).isEqualTo(sent);
+    }
+
     private void fillSourceWithCopies() {
         sendLocally(mirror.destination);
         new MirrorScene(/* source= */ mirror.destination, /* destination= */ mirror.source).runOnce(Scene.TOPIC);

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -40,13 +41,26 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
     static final class Site {
         private final Scene scene = Scene.of(ReplicationMode.SINGLE, 1, 1, 4 << 20);
         private final SimulatedClient client = scene.caller("mirror");
+        private final CompletableFuture<Void> outage = new CompletableFuture<>();
         private Predicate<MirrorLink.Call> isRejected = _ -> false;
         private SiteException.Kind rejection = SiteException.Kind.REFUSED;
+        private Optional<Site> successor = Optional.empty();
+        private Predicate<MirrorLink.Call> isReplaced = _ -> false;
+
+        /// From the first of these calls on, the mirror reaches the other cluster, after an outage that fails no call.
+        void replaceAt(Predicate<MirrorLink.Call> calls, Site other) {
+            successor = Optional.of(other);
+            isReplaced = calls;
+        }
 
         /// Makes these calls of the mirror fail before they reach the cluster.
         void reject(SiteException.Kind kind, Predicate<MirrorLink.Call> calls) {
             rejection = kind;
             isRejected = calls;
+        }
+
+        void pass(long millis) {
+            scene.pass(millis);
         }
 
         void createTopic(String topic, String attributes) {
@@ -89,7 +103,14 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
         }
 
         private MirrorSite connect() {
-            return new MirrorSite(List.of(scene.leader().config().own().broker()), (_, call) -> ask(call));
+            return new MirrorSite(List.of(scene.leader().config().own().broker()), (_, call) -> route(call));
+        }
+
+        private CompletableFuture<Frame> route(MirrorLink.Call call) {
+            if (!isReplaced.test(call)) return ask(call);
+            isReplaced = _ -> true;
+            scene.world().after(2 * RunPlan.SECOND, () -> outage.complete(null));
+            return outage.thenCompose(_ -> successor.orElseThrow().ask(call));
         }
 
         private CompletableFuture<Frame> ask(MirrorLink.Call call) {
@@ -136,6 +157,7 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
 
     private void pass(long millis) {
         source.scene.pass(millis);
+        source.successor.ifPresent(site -> site.pass(millis));
         destination.scene.pass(millis);
     }
 

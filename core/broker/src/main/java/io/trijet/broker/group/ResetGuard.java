@@ -149,7 +149,8 @@ public final class ResetGuard {
         boolean isAdmitted = (isConfirmed && reader.isCurrent)
                 || reader.provesProgress(offset)
                 || (!reader.isStalledAt(offset)
-                        && readers.stream().anyMatch(each -> each.isSettled && each.hasRead(offset) && !each.isStalledAt(offset)));
+                        && readers.stream()
+                                .anyMatch(each -> each.isSettled && each.hasRead(offset) && !each.isStalledAt(offset)));
         if (isAdmitted) reader.isCurrent = true;
         else if (offset != start) ignore(reader, offset, nowNanos);
         return isAdmitted;
