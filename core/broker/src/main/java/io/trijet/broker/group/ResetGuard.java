@@ -40,6 +40,8 @@ public final class ResetGuard {
         private boolean isCurrent;
 
         private long ignoredOffset = NONE;
+        /// Its last ignored commit would undo a rewind, so its silence afterwards is no sign of progress.
+        private boolean hasStalled;
 
         private Reader(Address client) {
             this.client = client;
@@ -165,6 +167,7 @@ public final class ResetGuard {
     private void ignore(Reader reader, long offset, long nowNanos) {
         reader.isCurrent = false;
         reader.ignoredOffset = offset;
+        reader.hasStalled = reader.hasRead(offset) && reader.isStalledAt(offset);
         if (!wasGiven(offset) || reader.isStalledAt(offset)) unopposedSinceNanos = nowNanos;
         isDisregarded = (!isAnnounced || nowNanos - announcedNanos >= MOVE_NANOS)
                 && readers.stream().noneMatch(each -> each.hasRead(offset));
@@ -178,6 +181,7 @@ public final class ResetGuard {
     /// are too short to settle.
     boolean advancesUnopposed(Reader reader, long nowNanos) {
         return givenTo > givenFrom
+                && readers.stream().noneMatch(each -> each.hasStalled)
                 && (reader.ignoredOffset == NONE || wasGiven(reader.ignoredOffset))
                 && nowNanos - unopposedSinceNanos >= LINGER_NANOS;
     }

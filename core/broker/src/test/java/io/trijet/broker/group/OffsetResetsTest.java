@@ -215,6 +215,20 @@ final class OffsetResetsTest {
     }
 
     @Test
+    void a_stalled_consumer_does_not_undo_a_rewind_after_a_minute_without_requests() {
+        reset(0);
+        follow(8, 0);
+        Runnable stall = () -> {
+            pull(consumer, 10);
+            commit(consumer, 8);
+        };
+        pass(40, stall);
+        pass(60, () -> {});
+        pass(70, stall);
+        assertThat(committed()).isZero();
+    }
+
+    @Test
     void a_new_owner_starts_at_once_and_the_previous_one_cannot_undo_the_reset() {
         reset(3);
         var next = world.connect();
