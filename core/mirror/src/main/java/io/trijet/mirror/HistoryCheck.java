@@ -43,6 +43,11 @@ final class HistoryCheck {
         checkedNanos = parts.timer().nanos() - MirrorParts.HISTORY_CHANGE.toNanos();
     }
 
+    /// A later check does not cover anchors that were found from this time on, and added after it.
+    void backdate(long nanos) {
+        if (nanos - checkedNanos < 0) checkedNanos = nanos;
+    }
+
     CompletableFuture<Boolean> holds(Bookmark bookmark) {
         return holdsAtSource(bookmark).thenCombine(holdsAtDestination(bookmark), (atSource, atDestination) -> {
             hasSeenLoss |= !atSource;

@@ -178,12 +178,12 @@ final class QueueCopier {
     private CompletableFuture<Void> copy(List<StoredMessage> read) {
         var entries =
                 read.stream().map(message -> QueueScan.Entry.of(from, message)).toList();
+        long sinceNanos = parts.timer().nanos();
         return new CopySelection(parts, from.topic(), rule)
                 .of(entries)
                 .thenCompose(selected -> progress.confirm().thenCompose(_ -> {
                     selected.excluded().forEach(rule::skipped);
-                    progress.advance(progress.bookmark()
-                            .with(progress.bookmark().anchors().with(selected.held())));
+                    progress.addAnchors(selected.held(), sinceNanos);
                     return sendAll(read.stream()
                             .filter(message -> selected.wanted().containsKey(message.queueOffset()))
                             .toList());

@@ -4,6 +4,7 @@ package io.trijet.mirror;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.trijet.protocol.message.StoredMessage;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -45,6 +46,12 @@ final class QueueProgress {
 
     void advance(Bookmark next) {
         bookmark = Optional.of(next);
+    }
+
+    /// Adds originals that the destination had at `sinceNanos` or later, and may have lost since.
+    void addAnchors(List<QueueScan.Entry> originals, long sinceNanos) {
+        advance(bookmark().with(bookmark().anchors().with(originals)));
+        if (!originals.isEmpty()) history.backdate(sinceNanos);
     }
 
     CompletableFuture<Void> resume() {

@@ -46,6 +46,20 @@ final class MirrorResumeTest {
         assertThat(mirror.destination.ids("m")).isEqualTo(sent);
     }
 
+    @Test
+    void nothing_is_skipped_if_the_destination_is_rebuilt_between_two_lookups_of_one_batch() {
+        var sent = new ArrayList<>(mirror.destination.send("m-early", 5, 20));
+        mirror.destination.pass(2_000);
+        sent.addAll(mirror.destination.send("m-late", 5, 20));
+        new MirrorScene(/* source= */ mirror.destination, /* destination= */ mirror.source).runOnce(Scene.TOPIC);
+        var rebuilt = new MirrorScene.Site();
+        mirror.destination.replaceAt(call -> "9".equals(call.fields().get("queueOffset")), rebuilt);
+
+        mirror.runOnce(Scene.TOPIC);
+
+        assertThat(rebuilt.ids("m")).isEqualTo(sent);
+    }
+
     private void fillSourceWithCopies() {
         sendLocally(mirror.destination);
         new MirrorScene(/* source= */ mirror.destination, /* destination= */ mirror.source).runOnce(Scene.TOPIC);

@@ -159,6 +159,7 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
         source.scene.pass(millis);
         source.successor.ifPresent(site -> site.pass(millis));
         destination.scene.pass(millis);
+        destination.successor.ifPresent(site -> site.pass(millis));
     }
 
     @Override
