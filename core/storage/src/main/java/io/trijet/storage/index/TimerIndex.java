@@ -345,6 +345,8 @@ public final class TimerIndex extends RunIndex {
     @Override
     public void deleteBelow(long below) throws IOException {
         keptFrom = Math.max(keptFrom, below);
+        // The timers in between will never be added, so their marks must not lower the count.
+        if (position < below) resetTo(below);
         if (files.wouldDeleteBelow(below)) merger.giveUp();
         files.deleteBelow(below);
         if (runs.removeIf(run -> !files.runs().contains(run.file()))) readAgainFrom(passed);

@@ -94,6 +94,22 @@ final class TimerIndexTest {
     }
 
     @Test
+    void an_index_that_ends_before_the_log_counts_the_copy_of_a_deleted_timer() throws IOException {
+        var index = open();
+        index.resetTo(100);
+        index.deleteBelow(1000);
+
+        var copy = new TimerKey(50, 1200);
+        index.add(copy);
+        index.fedTo(1300);
+        index.flush();
+        index.done(new TimerKey(50, 200));
+
+        assertThat(index.pendingCount()).isEqualTo(1);
+        assertThat(takeAll(index)).containsExactly(copy);
+    }
+
+    @Test
     void timers_are_taken_when_they_are_due_and_in_their_order() throws IOException {
         var index = open();
         for (long due : new long[] {30, 10, 20, 10}) index.add(new TimerKey(due, 100 + index.pendingCount()));
