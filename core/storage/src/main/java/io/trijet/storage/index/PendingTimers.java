@@ -13,6 +13,7 @@ final class PendingTimers implements RunFile.Content {
     private final SortedSet<TimerKey> timers;
     private final SortedSet<TimerKey> marks;
     private final TimerRun.Summary summary;
+    private boolean isWritten;
 
     PendingTimers(SortedSet<TimerKey> timers, SortedSet<TimerKey> marks, TimerRun.Summary summary) {
         this.timers = timers;
@@ -27,6 +28,8 @@ final class PendingTimers implements RunFile.Content {
 
     @Override
     public boolean write(RunWriter out) throws IOException {
+        if (isWritten) return false;
+        isWritten = true;
         var marksLeft = marks.iterator();
         var mark = nextOf(marksLeft);
         for (var timer : timers) {

@@ -110,6 +110,19 @@ final class TimerIndexTest {
     }
 
     @Test
+    void a_run_that_is_written_for_retention_is_kept_at_the_next_start() throws IOException {
+        var log = log(1, 5);
+        var index = open();
+        feed(index, log, 5);
+        index.writeOn();
+        index.close();
+
+        var reopened = open();
+        assertThat(reopened.position()).isEqualTo(500);
+        assertHolds(reopened, log, 5);
+    }
+
+    @Test
     void timers_are_taken_when_they_are_due_and_in_their_order() throws IOException {
         var index = open();
         for (long due : new long[] {30, 10, 20, 10}) index.add(new TimerKey(due, 100 + index.pendingCount()));
