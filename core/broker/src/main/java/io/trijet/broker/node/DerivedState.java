@@ -48,7 +48,7 @@ final class DerivedState {
 
     /// What was derived from bytes at or above `position` is void. To be followed by `rewind` or `rebuild`.
     void cut(long position) {
-        parts.services().storage().housekeeping().forgetCopies();
+        parts.services().storage().housekeeping().truncated(position);
         parts.orStop(() -> {
             parts.checkpoints().truncateAfter(position);
             parts.indexes().truncateAfter(position);

@@ -184,7 +184,13 @@ public final class Housekeeping {
     /// topics are kept longer the indexes may still have to learn: nothing is deleted before they have come as far.
     public void begin(long position, long start) {
         stateFrom = position;
-        deleteBelow(start);
+        wantedStart = start;
+    }
+
+    /// After a truncation that loses data, a start above `position` would apply to records that are yet to come.
+    public void truncated(long position) {
+        forgetCopies();
+        if (wantedStart > position) wantedStart = sources.log.startPosition();
     }
 
     /// The highest start that a leader has logged, as far as this member has read.

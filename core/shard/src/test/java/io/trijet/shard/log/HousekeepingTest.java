@@ -126,6 +126,22 @@ final class HousekeepingTest {
     }
 
     @Test
+    void a_start_above_a_truncation_does_not_delete_the_records_that_follow() {
+        shard.housekeeping.deleteBelow(2 * SEGMENT);
+        shard.on(() -> shard.housekeeping.truncated(SEGMENT));
+        shard.startHousekeeping();
+        assertThat(startAfter(Duration.ZERO)).isZero();
+    }
+
+    @Test
+    void the_start_of_a_replaced_state_no_longer_applies() {
+        shard.housekeeping.deleteBelow(2 * SEGMENT);
+        shard.housekeeping.begin(0, SEGMENT);
+        shard.startHousekeeping();
+        assertThat(startAfter(Duration.ZERO)).isEqualTo(SEGMENT);
+    }
+
+    @Test
     void nothing_is_deleted_while_the_state_is_awaited_from_a_leader() {
         shard.on(shard.housekeeping::awaitState);
         shard.startHousekeeping();
