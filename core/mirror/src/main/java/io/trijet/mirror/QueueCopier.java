@@ -202,10 +202,14 @@ final class QueueCopier {
             return shared.throttle
                     .take(batch.bytes())
                     .thenCompose(_ -> progress.confirmDestination())
-                    .thenCompose(_ -> send(batch))
-                    .thenCompose(
-                            offset -> progress.confirmSent(offset).thenRun(() -> advance(batch.originals(), offset)));
+                    .thenCompose(_ -> sendAndAdvance(batch));
         });
+    }
+
+    private CompletableFuture<Void> sendAndAdvance(CopyBatch batch) {
+        long sinceNanos = parts.timer().nanos();
+        return send(batch).thenCompose(offset -> progress.confirmSent(offset, sinceNanos)
+                .thenRun(() -> advance(batch.originals(), offset)));
     }
 
     private CopyMark mark(StoredMessage original) {

@@ -95,14 +95,15 @@ final class QueueProgress {
         return history.holdsAtDestination(bookmark()).thenApply(this::judged).thenAccept(QueueProgress::require);
     }
 
-    /// After a send that was stored from this offset on.
-    CompletableFuture<Void> confirmSent(long offset) {
+    /// After a send that was stored from this offset on, at `sinceNanos` or later. The check does not cover its
+    /// copies, which the destination may have lost before the acknowledgement arrived.
+    CompletableFuture<Void> confirmSent(long offset, long sinceNanos) {
         if (bookmark()
                 .anchors()
                 .lastCopy()
                 .filter(last -> offset <= last.offset())
                 .isPresent()) history.expire();
-        return confirmDestination();
+        return confirmDestination().thenRun(() -> history.backdate(sinceNanos));
     }
 
     CompletableFuture<Void> confirmWhileIdle() {

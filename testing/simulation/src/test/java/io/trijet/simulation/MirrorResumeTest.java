@@ -60,6 +60,20 @@ final class MirrorResumeTest {
         assertThat(rebuilt.ids("m")).isEqualTo(sent);
     }
 
+    @Test
+    void nothing_is_skipped_if_the_destination_is_rebuilt_before_its_acknowledgement_arrives() {
+        var sent = new ArrayList<String>();
+        for (int batch = 0; batch < 2; batch++) sent.addAll(mirror.source.send("m" + batch + "-", 700, 20));
+        var rebuilt = new MirrorScene.Site();
+        rebuilt.pass(2_000);
+        sendLocally(rebuilt);
+        mirror.destination.replaceAfter(call -> call.code() == RequestCode.SEND_BATCH_MESSAGE, rebuilt);
+
+        mirror.runOnce(Scene.TOPIC);
+
+        assertThat(rebuilt.ids("m")).hasSameSizeAs(sent).isEqualTo(sent);
+    }
+
     private void fillSourceWithCopies() {
         sendLocally(mirror.destination);
         new MirrorScene(/* source= */ mirror.destination, /* destination= */ mirror.source).runOnce(Scene.TOPIC);

@@ -46,11 +46,18 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
         private SiteException.Kind rejection = SiteException.Kind.REFUSED;
         private Optional<Site> successor = Optional.empty();
         private Predicate<MirrorLink.Call> isReplaced = _ -> false;
+        private Predicate<MirrorLink.Call> isLast = _ -> false;
 
         /// From the first of these calls on, the mirror reaches the other cluster, after an outage that fails no call.
         void replaceAt(Predicate<MirrorLink.Call> calls, Site other) {
             successor = Optional.of(other);
             isReplaced = calls;
+        }
+
+        /// Like `replaceAt`, but this cluster serves the first of these calls. Its response arrives after the outage.
+        void replaceAfter(Predicate<MirrorLink.Call> calls, Site other) {
+            replaceAt(calls, other);
+            isLast = calls;
         }
 
         /// Makes these calls of the mirror fail before they reach the cluster.
@@ -110,7 +117,9 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
             if (!isReplaced.test(call)) return ask(call);
             isReplaced = _ -> true;
             scene.world().after(2 * RunPlan.SECOND, () -> outage.complete(null));
-            return outage.thenCompose(_ -> successor.orElseThrow().ask(call));
+            if (!isLast.test(call)) return outage.thenCompose(_ -> successor.orElseThrow().ask(call));
+            isLast = _ -> false;
+            return ask(call).thenCombine(outage, (response, _) -> response);
         }
 
         private CompletableFuture<Frame> ask(MirrorLink.Call call) {
