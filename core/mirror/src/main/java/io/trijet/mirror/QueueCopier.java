@@ -208,8 +208,9 @@ final class QueueCopier {
 
     private CompletableFuture<Void> sendAndAdvance(CopyBatch batch) {
         long sinceNanos = parts.timer().nanos();
-        return send(batch).thenCompose(offset -> progress.confirmSent(offset, sinceNanos)
-                .thenRun(() -> advance(batch.originals(), offset)));
+        return send(batch)
+                .thenCompose(offset ->
+                        progress.confirmSent(offset, sinceNanos).thenRun(() -> advance(batch.originals(), offset)));
     }
 
     private CopyMark mark(StoredMessage original) {

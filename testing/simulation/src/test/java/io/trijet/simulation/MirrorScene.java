@@ -117,7 +117,8 @@ final class MirrorScene implements MirrorTimer, Mirror.Listener {
             if (!isReplaced.test(call)) return ask(call);
             isReplaced = _ -> true;
             scene.world().after(2 * RunPlan.SECOND, () -> outage.complete(null));
-            if (!isLast.test(call)) return outage.thenCompose(_ -> successor.orElseThrow().ask(call));
+            if (!isLast.test(call))
+                return outage.thenCompose(_ -> successor.orElseThrow().ask(call));
             isLast = _ -> false;
             return ask(call).thenCombine(outage, (response, _) -> response);
         }

@@ -138,6 +138,7 @@ public final class ResetGuard {
         }
         reader.from = Math.min(reader.from, offset);
         reader.isSettled = nowNanos - reader.firstPullNanos >= SETTLE_NANOS;
+        reader.hasStalled = reader.hasRead(reader.ignoredOffset) && reader.isStalledAt(reader.ignoredOffset);
         return true;
     }
 

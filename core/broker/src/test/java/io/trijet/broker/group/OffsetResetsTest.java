@@ -229,6 +229,19 @@ final class OffsetResetsTest {
     }
 
     @Test
+    void a_stalled_consumer_that_is_cut_off_soon_after_a_rewind_does_not_undo_it() {
+        reset(0);
+        follow(8, 0);
+        commit(consumer, 8);
+        pass(60, () -> {});
+        pass(70, () -> {
+            pull(consumer, 10);
+            commit(consumer, 8);
+        });
+        assertThat(committed()).isZero();
+    }
+
+    @Test
     void a_new_owner_starts_at_once_and_the_previous_one_cannot_undo_the_reset() {
         reset(3);
         var next = world.connect();
