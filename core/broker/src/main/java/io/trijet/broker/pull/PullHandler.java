@@ -117,7 +117,7 @@ public final class PullHandler implements Feature {
         lane = context.lane();
         replication = messages.replication;
         readers = messages.traffic.readers();
-        queues = new PullableQueues(messages.queues, messages.writer, replication, this::wake);
+        queues = new PullableQueues(messages.log, messages.queues, messages.writer, replication, this::wake);
         answers = new PullAnswers(
                 context,
                 messages.log,

@@ -30,6 +30,7 @@ record PullValidation(StaleOffsets stale, ConsumerOffsets offsets, PullableQueue
             return new OffsetRule.Verdict.Moved(stale.correctionBeyond(pulling.reader(), range.next()));
         pulling.isBelieved = isChecked && pull.queueOffset() <= range.next();
         if (pulling.isBelieved) stale.gave(pulling.reader(), pull.queueOffset());
+        if (pulling.scanFrom < range.min() && !queues.knowsMinOffsets()) return new OffsetRule.Verdict.AtLeader();
         return OffsetRule.judge(pulling.scanFrom, range, queues.isLeading());
     }
 

@@ -5,6 +5,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.index.QueueListener;
 import io.trijet.shard.message.MessageWriter;
+import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
@@ -17,13 +18,20 @@ import java.util.function.Consumer;
 ///
 /// Owned by the shard's lane. Notifies `whenMore` of each queue that has new visible messages.
 final class PullableQueues implements QueueListener {
+    private final Log log;
     private final ConsumeQueues index;
     private final MessageWriter writer;
     private final Replication replication;
     private final Consumer<QueueKey> whenMore;
 
-    PullableQueues(ConsumeQueues queues, MessageWriter messages, Replication replication, Consumer<QueueKey> whenMore) {
+    PullableQueues(
+            Log log,
+            ConsumeQueues queues,
+            MessageWriter messages,
+            Replication replication,
+            Consumer<QueueKey> whenMore) {
         this.whenMore = whenMore;
+        this.log = log;
         index = queues;
         writer = messages;
         this.replication = replication;
@@ -52,6 +60,13 @@ final class PullableQueues implements QueueListener {
         } catch (IOException e) {
             throw new UncheckedIOException("consume queue " + queue + " at " + offset, e);
         }
+    }
+
+    /// Until its term is safe, a leader that has crashed may not have indexed which messages are kept.
+    boolean knowsMinOffsets() {
+        if (index.knowsLogStart()) return true;
+        var terms = log.terms();
+        return !terms.isEmpty() && index.position() > terms.getLast().position();
     }
 
     /// Only a leader knows which offsets exist.

@@ -45,6 +45,13 @@ public final class ReplicaOffsets {
                 && !pull.group().equals(Names.TOOLS_GROUP);
     }
 
+    /// Whether the request could move a consumer past kept messages that the index does not show yet.
+    boolean maySkipKept(ArrivedRequest request) {
+        return request.isPoll()
+                && !queues.knowsLogStart()
+                && (!(request.content() instanceof Request.Pull pull) || isExpired(pull));
+    }
+
     /// See `LateCommits`.
     ArrivedRequest withKnownOffset(ArrivedRequest request) {
         return LateCommits.withKnownOffset(request, state.get());

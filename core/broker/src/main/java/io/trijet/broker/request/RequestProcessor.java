@@ -223,8 +223,8 @@ public final class RequestProcessor {
     /// A question that the leader cannot answer before its term is safe waits for that, as a send does: no
     /// client asks again after an error.
     private void serveHere(ArrivedRequest request) {
-        boolean isTooEarly =
-                request.command().by() == By.LEADER_OF_SAFE_TERM && leadsAndServes() && !leadership.isTermSafe();
+        boolean needsSafeTerm = request.command().by() == By.LEADER_OF_SAFE_TERM || offsets.maySkipKept(request);
+        boolean isTooEarly = needsSafeTerm && leadsAndServes() && !leadership.isTermSafe();
         if (isTooEarly) awaitTerm(adopted(request));
         else dispatch(request);
     }

@@ -85,6 +85,22 @@ final class InheritedRetentionTest {
         }
     }
 
+    @Test
+    void a_truncated_log_start_does_not_hide_the_messages_that_follow() {
+        shard.on(() -> {
+            var queues = shard.indexes.queues();
+            long end = queues.position();
+            queues.logBegins(ShardFixture.SEGMENT_BYTES, 2 * ShardFixture.SEGMENT_BYTES);
+            queues.fedTo(3 * ShardFixture.SEGMENT_BYTES);
+            queues.truncateAfter(end);
+        });
+        shard.retainHours("audit", 10);
+        shard.send("audit", 1);
+        outliveLog();
+        assertThat(shard.minOffset("audit")).isZero();
+        assertThat(shard.minOffset(RETRIES)).isZero();
+    }
+
     /// The log is kept from the older of two checkpoints on.
     private static void freezeCheckpoints(ShardFixture replica) {
         for (int i = 0; i < 2; i++) {

@@ -204,6 +204,12 @@ public final class ConsumeQueues extends RunIndex {
         return forgotten.logStart();
     }
 
+    /// False if the record that let the log be deleted is not indexed, as after a crash. `minOffset` may then be above
+    /// messages that are kept.
+    public boolean knowsLogStart() {
+        return logStart() >= keptFrom;
+    }
+
     /// Every topic that has a start of its own.
     public SortedMap<String, Long> topicStarts() {
         return starts.all();
@@ -390,7 +396,7 @@ public final class ConsumeQueues extends RunIndex {
         if (changed) files.fsyncNames();
         runs.dropClosed();
         queues.removeIf(queue -> queue.maxOffset() == 0);
-        var undeleted = forgotten.truncateAfter(cut);
+        var undeleted = forgotten.truncateAfter(keptFrom, cut);
         starts.truncateAfter(cut);
         pending = queues.values().stream().mapToInt(ConsumeQueue::pendingCount).sum();
         ranges.restart(queues.values());

@@ -153,8 +153,11 @@ final class DeletedQueues {
         all.remember(floor, Math.max(value(floor), queue.maxOffset()));
     }
 
-    /// The log now ends at `end`. Returns the topics whose deletion was cut: they exist again.
-    Set<String> truncateAfter(long end) {
+    /// The log, which begins at `start`, now ends at `end`. Returns the topics whose deletion was cut: they exist
+    /// again.
+    Set<String> truncateAfter(long start, long end) {
+        // A logged start above the end would apply to records that are yet to come.
+        if (logStart() > end) all.remember(LOG_START, Math.min(start, end));
         var undone = all.values().stream()
                 .filter(one -> isDeletion(one.key()) && one.maxOffset() >= end)
                 .toList();
