@@ -85,8 +85,6 @@ public final class OffsetLookups implements Feature {
 
     /// Answers once the queues have all that was acknowledged when this was asked.
     private void whenCertain(Exchange exchange, Runnable answer) {
-        leadership.whenCertain(
-                () -> exchange.guard(answer),
-                () -> exchange.abandon("this node is no longer the leader, and its offsets may be stale"));
+        leadership.whenCertain(() -> exchange.guard(answer), ConsumerOffsets.whenDeposed(exchange));
     }
 }
