@@ -64,8 +64,8 @@ public final class DeadLetterCopier {
             Consumer<String> notes,
             Tuning tuning) {
         this.tuning = tuning;
-        this.old = new SiteQueues(SiteCalls.toAllBut(ours, old), GROUP, new SharedPages(tuning), tuning);
-        this.own = new SiteQueues(new SiteCalls(own), GROUP, new SharedPages(tuning), tuning);
+        this.old = new SiteQueues(SiteCalls.toAllBut(ours, old), GROUP, new SharedPages(tuning), timer, tuning);
+        this.own = new SiteQueues(new SiteCalls(own), GROUP, new SharedPages(tuning), timer, tuning);
         this.timer = timer;
         this.notes = notes;
     }
@@ -100,12 +100,14 @@ public final class DeadLetterCopier {
                 }));
     }
 
+    /// An offset beyond the end shows that the queue has lost messages, so any of its offsets may have been reused.
     private CompletableFuture<SiteQueues.Extent> uncopied(MessageQueue queue) {
         return old.extent(queue)
                 .thenCombine(
                         old.committed(GROUP, queue),
-                        (extent, committed) ->
-                                new SiteQueues.Extent(Math.max(extent.begin(), committed), extent.end()));
+                        (extent, committed) -> new SiteQueues.Extent(
+                                committed > extent.end() ? extent.begin() : Math.max(extent.begin(), committed),
+                                extent.end()));
     }
 
     /// Returns the queue for the copies. Early versions of RocketMQ make dead-letter topics unreadable.

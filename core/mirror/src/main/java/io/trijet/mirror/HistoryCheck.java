@@ -21,6 +21,9 @@ final class HistoryCheck {
     private final MessageQueue from;
     /// When the last successful check of the destination began.
     private long checkedNanos;
+    /// A check that began before this grew saw earlier anchors, so its result is not reused.
+    private long backdateCount;
+
     private long checkedBytes;
     private boolean hasSeenLoss;
 
@@ -45,6 +48,7 @@ final class HistoryCheck {
 
     /// A later check does not cover anchors that were found from this time on, and added after it.
     void backdate(long nanos) {
+        backdateCount++;
         if (nanos - checkedNanos < 0) checkedNanos = nanos;
     }
 
@@ -79,6 +83,7 @@ final class HistoryCheck {
     CompletableFuture<Boolean> holdsAtDestination(Bookmark bookmark) {
         if (ageNanos() < MirrorParts.HISTORY_CHANGE.toNanos()) return completedFuture(true);
         long beganNanos = parts.timer().nanos();
+        long beganCount = backdateCount;
         return findAll(bookmark.anchors().places())
                 .thenCompose(results -> {
                     checkedBytes = found(results).stream()
@@ -92,7 +97,7 @@ final class HistoryCheck {
                             : completedFuture(true);
                 })
                 .thenApply(holds -> {
-                    if (holds) checkedNanos = beganNanos;
+                    if (holds && backdateCount == beganCount) checkedNanos = beganNanos;
                     return holds;
                 });
     }

@@ -90,8 +90,8 @@ public final class Mirror {
         var destinationCalls = new SiteCalls(OffsetQueryRetries.around(destination, timer));
         var parts = new MirrorParts(
                 options.name,
-                new SiteQueues(sourceCalls, group, new SharedPages(tuning), tuning),
-                new SiteQueues(destinationCalls, group + "-target", new SharedPages(tuning), tuning),
+                new SiteQueues(sourceCalls, group, new SharedPages(tuning), timer, tuning),
+                new SiteQueues(destinationCalls, group + "-target", new SharedPages(tuning), timer, tuning),
                 timer,
                 new MirrorNotes(listener::note),
                 tuning);

@@ -6,15 +6,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// The result of a `ProgressSearch` in one destination queue, with what it relied on: the queue's `CopyIndex` as of
-/// `clearCount`, and the messages up to `lastRead`. It is committed only if both are still valid.
+/// `clearCount`, and the messages from `begin` to `lastRead`. It is committed only if these are still valid.
 record OffsetMove(
-        MirroredTopic topic, MessageQueue target, long nextOffset, long clearCount, Optional<MirroredPlace> lastRead) {
+        MirroredTopic topic,
+        MessageQueue target,
+        long begin,
+        long nextOffset,
+        long clearCount,
+        Optional<MirroredPlace> lastRead) {
     /// Does nothing if the group is there already, or further.
     CompletableFuture<Void> commit(MirrorParts parts, String group) {
         var queues = parts.destination();
         return queues.committed(group, target).thenCompose(committed -> {
             if (nextOffset <= committed) return Steps.done();
-            return confirm(queues)
+            return confirmBegin(queues, committed)
+                    .thenCompose(_ -> confirm(queues))
                     .thenCompose(_ -> queues.commit(group, target, nextOffset))
                     .thenCompose(_ -> queues.committed(group, target))
                     .thenAccept(safe -> {
@@ -27,6 +33,14 @@ record OffsetMove(
         });
     }
 
+    /// The search did not examine the messages before `begin`, so they must still be consumed or deleted.
+    private CompletableFuture<Void> confirmBegin(SiteQueues destination, long committed) {
+        if (begin <= Math.max(0, committed)) return Steps.done();
+        return destination.extent(target).thenAccept(extent -> {
+            if (extent.begin() < begin) throw SiteException.changed(target);
+        });
+    }
+
     private CompletableFuture<Void> confirm(SiteQueues destination) {
         var copiers = topic.copiers().values().stream()
                 .filter(copier -> copier.to().equals(target))
@@ -34,9 +48,7 @@ record OffsetMove(
         var read = Steps.all(lastRead.stream().toList(), new PlaceLookup(destination, topic.name())::find);
         return Steps.all(copiers, QueueCopier::confirm).thenAcceptBoth(read, (_, results) -> {
             if (results.contains(new PlaceLookup.Result.Missing())
-                    || topic.index(target).clearCount() != clearCount)
-                throw new SiteException(
-                        SiteException.Kind.BUSY, "the messages of " + MirrorParts.text(target) + " changed meanwhile");
+                    || topic.index(target).clearCount() != clearCount) throw SiteException.changed(target);
         });
     }
 }

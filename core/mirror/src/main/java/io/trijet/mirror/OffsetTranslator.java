@@ -172,13 +172,15 @@ final class OffsetTranslator {
         var queues = parts.destination();
         long clearCount = topic.index(target).clearCount();
         var search = new ProgressSearch(queues.scan(target), topic.index(target), progress);
-        return queues.extent(target)
-                .thenCompose(extent -> search.stop(Math.max(there.oldestOffset(), extent.begin()), extent.end()))
-                .thenApply(stop -> {
-                    if (stop.isHeld()) reportHeld(target, stop.nextOffset());
-                    return Optional.of(new OffsetMove(topic, target, stop.nextOffset(), clearCount, search.lastRead()))
-                            .filter(_ -> stop.nextOffset() >= there.pullOffset());
-                });
+        return queues.extent(target).thenCompose(extent -> {
+            long begin = Math.max(there.oldestOffset(), extent.begin());
+            return search.stop(begin, extent.end()).thenApply(stop -> {
+                if (stop.isHeld()) reportHeld(target, stop.nextOffset());
+                return Optional.of(
+                                new OffsetMove(topic, target, begin, stop.nextOffset(), clearCount, search.lastRead()))
+                        .filter(_ -> stop.nextOffset() >= there.pullOffset());
+            });
+        });
     }
 
     /// Offsets that were read before a site lost data must not be applied to the messages that were read after it.

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /// New evidence may replace the old only after the old was confirmed once more. Otherwise the two could be from before
 /// and after a restore, and the messages between them would never be missed.
 final class QueueProgress {
+    private final MirrorTimer timer;
     private final HistoryCheck history;
     private final ResumePoint resume;
     private final CopyIndex index;
@@ -21,6 +22,7 @@ final class QueueProgress {
     private boolean isRefuted;
 
     QueueProgress(MirrorParts parts, QueueCopier.Pair pair, BookmarkStore store) {
+        timer = parts.timer();
         history = new HistoryCheck(parts, pair.from());
         resume = new ResumePoint(parts, pair, history, store);
         index = pair.index();
@@ -55,6 +57,7 @@ final class QueueProgress {
     }
 
     CompletableFuture<Void> resume() {
+        long sinceNanos = timer.nanos();
         history.expire();
         return holds().thenCompose(holds -> {
                     if (!holds) bookmark = Optional.empty();
@@ -62,6 +65,7 @@ final class QueueProgress {
                 })
                 .thenAccept(found -> {
                     advance(found);
+                    history.backdate(sinceNanos);
                     isSure = true;
                     isRefuted = false;
                     history.forgetLoss();

@@ -11,8 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Searches one queue, page by page, and caches the last page. One search at a time.
+///
+/// Each page is checked after the next was read, so a site that has the last message read has those before it too.
 final class QueueScan {
     /// A message without its contents. `provenance` is empty unless it is a copy.
     record Entry(MirroredPlace place, long storedMillis, long position, int bytes, Optional<Provenance> provenance) {
@@ -36,12 +39,12 @@ final class QueueScan {
         }
     }
 
-    /// All messages from where it was asked for up to `nextOffset`.
-    record Page(List<Entry> entries, long nextOffset) {}
+    /// All messages from where it was asked for up to `nextOffset`. `check` fails if the site has lost them since.
+    record Page(List<Entry> entries, long nextOffset, Supplier<CompletableFuture<Void>> check) {}
 
     private final LongFunction<CompletableFuture<Page>> pages;
     private long pageOffset;
-    private Page page = new Page(List.of(), 0);
+    private Page page = new Page(List.of(), 0, Steps::done);
     private long at;
 
     QueueScan(LongFunction<CompletableFuture<Page>> pages) {
@@ -70,11 +73,13 @@ final class QueueScan {
     /// A replica that does not have a message yet must not make it seem that there is none.
     private CompletableFuture<Void> turnTo(long offset) {
         if (offset >= pageOffset && offset < page.nextOffset) return Steps.done();
-        return pages.apply(offset).thenAccept(read -> {
+        return pages.apply(offset).thenCompose(read -> {
             if (read.nextOffset <= offset)
                 throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not readable yet");
-            page = read;
-            pageOffset = offset;
+            return page.check.get().thenRun(() -> {
+                page = read;
+                pageOffset = offset;
+            });
         });
     }
 }

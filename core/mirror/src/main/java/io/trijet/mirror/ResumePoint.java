@@ -130,13 +130,17 @@ final class ResumePoint {
         });
     }
 
-    /// `known` accounts for the messages before it, so the walk may end there.
+    /// `known` accounts for the messages before it, so the walk may end there. The source may have lost data before
+    /// the walk began, so its lower end is checked again afterwards.
     private CompletableFuture<Optional<Bookmark>> walkBack(
             long committed, Optional<Bookmark> known, SiteQueues.Extent source, SiteQueues.Extent target) {
         long begin =
                 Math.min(committed - LOOKS_BACK, known.map(Bookmark::nextOffset).orElse(committed));
         var walk = new WalkBack(Math.max(source.begin(), begin), committed);
-        return Steps.during(walk::goesOn, walk::step).thenCompose(_ -> {
+        var base = known.filter(_ -> begin > source.begin()).orElse(Bookmark.at(source.begin()));
+        var walked = Steps.during(walk::goesOn, walk::step);
+        return walked.thenCompose(_ -> history.holdsAtSource(base)).thenCompose(holds -> {
+            if (!holds) throw SiteException.changed(from);
             var found = walk.bookmark;
             if (walk.wanted.isPresent()) return byCopyOf(walk.wanted.get(), found, target);
             if (begin <= source.begin()) return completedFuture(Optional.of(found));

@@ -4,6 +4,7 @@ package io.trijet.mirror;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.MessageQueue;
 import java.util.Objects;
 
 /// A failed request to a cluster. It is the only failure that a mirror survives.
@@ -47,6 +48,11 @@ public final class SiteException extends RuntimeException {
                 .orElse("");
         return new SiteException(
                 kind, from + " responded to request " + request + " with code " + answer.code() + ": " + remark);
+    }
+
+    /// The queue is no longer as an earlier call saw it.
+    static SiteException changed(MessageQueue queue) {
+        return new SiteException(Kind.BUSY, "the messages of " + MirrorParts.text(queue) + " changed meanwhile");
     }
 
     public Kind kind() {

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// Requests for the queues of one cluster. It reads as consumer group `reader`.
-record SiteQueues(SiteCalls calls, String reader, SharedPages pages, Tuning tuning) {
+record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer timer, Tuning tuning) {
     /// Brokers return fewer by default.
     private static final Tunable MAX_MESSAGES = new Tunable("SiteQueues.MAX_MESSAGES", 1_000, 4);
     private static final long WAIT_MILLIS = 15_000;
@@ -92,14 +92,29 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, Tuning tuni
     }
 
     QueueScan scan(MessageQueue queue) {
-        return pages.scan(
-                queue,
-                offset -> read(queue, offset)
-                        .thenApply(pulled -> new QueueScan.Page(
-                                pulled.messages.stream()
-                                        .map(message -> QueueScan.Entry.of(queue, message))
-                                        .toList(),
-                                pulled.nextOffset)));
+        return pages.scan(queue, offset -> page(queue, offset));
+    }
+
+    private CompletableFuture<QueueScan.Page> page(MessageQueue queue, long offset) {
+        long askedNanos = timer.nanos();
+        return read(queue, offset).thenApply(pulled -> {
+            var entries = pulled.messages.stream()
+                    .map(message -> QueueScan.Entry.of(queue, message))
+                    .toList();
+            long end = pulled.nextOffset;
+            return new QueueScan.Page(entries, end, () -> checkPage(queue, entries, end, askedNanos));
+        });
+    }
+
+    private CompletableFuture<Void> checkPage(
+            MessageQueue queue, List<QueueScan.Entry> entries, long end, long askedNanos) {
+        if (timer.nanos() - askedNanos < MirrorParts.HISTORY_CHANGE.toNanos()) return Steps.done();
+        var places = entries.stream().map(QueueScan.Entry::place).toList();
+        return new PlaceLookup(this, queue.topic())
+                .find(queue, end - 1, entry -> places.contains(entry.place()))
+                .thenAccept(result -> {
+                    if (result instanceof PlaceLookup.Result.Missing) throw SiteException.changed(queue);
+                });
     }
 
     /// Returns the offset of the first.

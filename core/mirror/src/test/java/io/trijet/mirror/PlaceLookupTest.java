@@ -36,6 +36,7 @@ final class PlaceLookupTest {
             new SiteCalls(new MirrorSite(NAME_SERVERS, this::serve)),
             "reader",
             new SharedPages(Tuning.STANDARD),
+            new SkippingTimer(),
             Tuning.STANDARD);
 
     /// The queue ends at offset 5, but the replica that serves pulls has only reached 3.

@@ -61,7 +61,7 @@ final class ProgressSearchTest {
         return new QueueScan(offset -> {
             readCount++;
             int end = (int) Math.min(entries.size(), offset + 3);
-            return CompletableFuture.completedFuture(new Page(entries.subList((int) offset, end), end));
+            return CompletableFuture.completedFuture(new Page(entries.subList((int) offset, end), end, Steps::done));
         });
     }
 

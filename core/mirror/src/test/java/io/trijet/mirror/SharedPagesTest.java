@@ -36,7 +36,8 @@ class SharedPagesTest {
                                     .mapToObj(at -> new QueueScan.Entry(
                                             new MirroredPlace("broker-a", 0, at, at), at, at, 0, Optional.empty()))
                                     .toList(),
-                            offset + PAGE));
+                            offset + PAGE,
+                            Steps::done));
         });
     }
 
