@@ -10,6 +10,7 @@ import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.Replication;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.TransferOutcome;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -116,6 +117,11 @@ final class TransferringReplication implements Replication {
     @Override
     public long lowestNeeded() {
         return inner.lowestNeeded();
+    }
+
+    @Override
+    public void saveSafeEnd() throws IOException {
+        inner.saveSafeEnd();
     }
 
     @Override

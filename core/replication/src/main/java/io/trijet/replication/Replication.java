@@ -88,6 +88,9 @@ public interface Replication extends AutoCloseable {
     /// leader's records say.
     long lowestNeeded();
 
+    /// Saves the safe end for the next start. It is durable on return, unless the disk has no room for it.
+    void saveSafeEnd() throws IOException;
+
     /// Prepares for shutdown: the safe end stops advancing, appended records are fsynced, and replicas that keep up
     /// receive all of them. Call it once nothing new is appended. The other members learn from
     /// `FailureDetector.leave` that this node is leaving.

@@ -330,6 +330,11 @@ public final class ReplicatedLog {
         store.safeEndFile().set(safeEnd);
     }
 
+    /// Like `saveMark`, but does nothing on a full disk, where the log must still be deleted.
+    public void saveSafeEnd() throws IOException {
+        if (!isDead && store.safeEndFile().hasRoom()) saveMark();
+    }
+
     void lowerMark(long position) throws IOException {
         if (store.safeEndFile().marked() > position) store.safeEndFile().set(position);
     }

@@ -432,6 +432,11 @@ abstract class ReplicatedMember
     }
 
     @Override
+    public void saveSafeEnd() throws IOException {
+        local.saveSafeEnd();
+    }
+
+    @Override
     public void drain(Runnable whenDrained) {
         assert lane.isCurrent() : "drain outside of the lane";
         if (drain.isPresent()) throw new IllegalStateException("drained twice");

@@ -178,6 +178,11 @@ final class StandaloneReplication implements Replication {
     }
 
     @Override
+    public void saveSafeEnd() throws IOException {
+        local.saveSafeEnd();
+    }
+
+    @Override
     public void drain(Runnable whenDrained) {
         if (drain.isPresent()) throw new IllegalStateException("drained twice");
         local.freeze();

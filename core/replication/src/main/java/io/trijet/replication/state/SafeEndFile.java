@@ -30,6 +30,10 @@ public final class SafeEndFile {
         return marked;
     }
 
+    public boolean hasRoom() throws IOException {
+        return file.hasRoom();
+    }
+
     /// Writes a higher mark without waiting. Nothing happens while one is on its way, or while there is no room
     /// for it.
     public void raise(long safeEnd, Lane lane, Consumer<IOException> failed) throws IOException {

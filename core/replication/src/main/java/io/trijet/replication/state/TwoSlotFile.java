@@ -81,7 +81,11 @@ public final class TwoSlotFile {
 
     /// True if no write is in progress, and there is room for the next value.
     public boolean isFree() throws IOException {
-        return !isFsyncing && (disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES);
+        return !isFsyncing && hasRoom();
+    }
+
+    boolean hasRoom() throws IOException {
+        return disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES;
     }
 
     /// Writes the value without waiting for the disk. Only while it is free.

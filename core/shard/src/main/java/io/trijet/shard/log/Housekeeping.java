@@ -332,6 +332,8 @@ public final class Housekeeping {
     }
 
     private void deleteBelow(long position, long start) throws IOException {
+        // After a crash, the records that say what is kept must be indexed before anything is served.
+        if (sources.keeper.keptBytes() > 0) sources.replication.saveSafeEnd();
         sources.log.deleteBelow(position);
         long kept = sources.log.startPosition();
         if (kept == start) return;

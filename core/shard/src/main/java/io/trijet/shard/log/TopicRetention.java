@@ -141,6 +141,8 @@ public final class TopicRetention {
         var known = new TreeMap<>(sources.queues.topicStarts());
         known.putAll(logged);
         known.forEach((topic, start) -> {
+            // Each leader repeats the starts once, because a replica may have lost one in a truncation.
+            if (loggedBegin == 0 && start != TopicStarts.OF_THE_LOG) found.put(topic, start);
             boolean isOver =
                     start != TopicStarts.OF_THE_LOG && start < position && !isKeptBesides(topic, start, before);
             if (isOver && !isDoubtful(topic, start >= before)) found.put(topic, TopicStarts.OF_THE_LOG);
