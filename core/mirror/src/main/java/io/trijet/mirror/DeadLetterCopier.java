@@ -101,13 +101,14 @@ public final class DeadLetterCopier {
     }
 
     /// An offset beyond the end shows that the queue has lost messages, so any of its offsets may have been reused.
+    /// It is reset at once, because new messages would hide that from a later pass.
     private CompletableFuture<SiteQueues.Extent> uncopied(MessageQueue queue) {
-        return old.extent(queue)
-                .thenCombine(
-                        old.committed(GROUP, queue),
-                        (extent, committed) -> new SiteQueues.Extent(
-                                committed > extent.end() ? extent.begin() : Math.max(extent.begin(), committed),
-                                extent.end()));
+        return old.committed(GROUP, queue)
+                .thenCompose(committed -> old.extent(queue).thenCompose(extent -> {
+                    if (committed > extent.end())
+                        return old.commit(GROUP, queue, extent.begin()).thenApply(_ -> extent);
+                    return completedFuture(new SiteQueues.Extent(Math.max(extent.begin(), committed), extent.end()));
+                }));
     }
 
     /// Returns the queue for the copies. Early versions of RocketMQ make dead-letter topics unreadable.

@@ -17,7 +17,7 @@ record OffsetMove(
     /// Does nothing if the group is there already, or further.
     CompletableFuture<Void> commit(MirrorParts parts, String group) {
         var queues = parts.destination();
-        return queues.committed(group, target).thenCompose(committed -> {
+        return queues.surelyCommitted(group, target).thenCompose(committed -> {
             if (nextOffset <= committed) return Steps.done();
             return confirmBegin(queues, committed)
                     .thenCompose(_ -> confirm(queues))

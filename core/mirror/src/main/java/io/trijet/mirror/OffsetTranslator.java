@@ -54,7 +54,8 @@ final class OffsetTranslator {
     private final SiteCatalog source;
     private final SiteCatalog destination;
     private final String group;
-    private final Map<String, Done> translated = new HashMap<>();
+    /// By instance, because a recreated topic may reach the same offsets.
+    private final Map<MirroredTopic, Done> translated = new HashMap<>();
     private final Map<Way, ConsumedCopies> consumedCopies = new HashMap<>();
     private final Set<MessageQueue> reported = new HashSet<>();
     private boolean isMirrored;
@@ -79,9 +80,10 @@ final class OffsetTranslator {
                     .filter(topic -> !offsets(topic, here).isEmpty())
                     .toList();
             isMirrored = !read.isEmpty();
+            forgetAllBut(read);
             forgetSearches(read.stream().mapToLong(MirroredTopic::changeCount).sum());
             var moved = read.stream()
-                    .filter(topic -> round.isLast || !Done.of(topic, here).equals(translated.get(topic.name())))
+                    .filter(topic -> round.isLast || !Done.of(topic, here).equals(translated.get(topic)))
                     .toList();
             return (moved.isEmpty() ? completedFuture(true) : isActive(round))
                     .thenCompose(isSkipped -> isSkipped
@@ -93,6 +95,13 @@ final class OffsetTranslator {
                     .thenCompose(_ ->
                             round.isLast ? round.leftBehind.ofGroup(group, round.topicNames(), here) : Steps.done());
         });
+    }
+
+    private void forgetAllBut(List<MirroredTopic> topics) {
+        var names = topics.stream().map(MirroredTopic::name).collect(Collectors.toSet());
+        translated.keySet().retainAll(Set.copyOf(topics));
+        consumedCopies.keySet().removeIf(way -> !names.contains(way.target.topic()));
+        reported.removeIf(target -> !names.contains(target.topic()));
     }
 
     private void forgetSearches(long changes) {
@@ -152,7 +161,7 @@ final class OffsetTranslator {
                                     Steps.all(moves, move -> round.turns.take(() -> move.commit(parts, group))));
                 })
                 .thenRun(() -> {
-                    if (isCopied) translated.put(topic.name(), done);
+                    if (isCopied) translated.put(topic, done);
                 });
     }
 

@@ -30,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer timer, Tuning tuning) {
     /// Brokers return fewer by default.
     private static final Tunable MAX_MESSAGES = new Tunable("SiteQueues.MAX_MESSAGES", 1_000, 4);
+    /// RocketMQ 5.0.0. Earlier brokers ignore `setZeroIfNotFound`.
+    private static final int FIRST_EXACT_OFFSET_VERSION = 413;
     private static final long WAIT_MILLIS = 15_000;
     private static final long PULL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
     /// A send has time for a link of 50 KB/s.
@@ -171,8 +173,22 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
 
     /// Where the group goes on; -1 if it has never said.
     CompletableFuture<Long> committed(String group, MessageQueue queue) {
+        return queryCommitted(group, queue, answer -> SiteCalls.number(answer, "offset"));
+    }
+
+    /// Also -1 for a 0 from RocketMQ 4, which reports that for a missing offset while the first message is in memory.
+    /// Later such a group would start at the end.
+    CompletableFuture<Long> surelyCommitted(String group, MessageQueue queue) {
+        return queryCommitted(group, queue, answer -> {
+            long offset = SiteCalls.number(answer, "offset");
+            return offset == 0 && answer.version() < FIRST_EXACT_OFFSET_VERSION ? -1 : offset;
+        });
+    }
+
+    private CompletableFuture<Long> queryCommitted(String group, MessageQueue queue, SiteCalls.Reading<Long> reading) {
         var fields = about(queue).add("consumerGroup", group).add("setZeroIfNotFound", false);
-        return Steps.orIf(offset(queue, RequestCode.QUERY_CONSUMER_OFFSET, fields), SiteException.Kind.NOT_FOUND, -1L);
+        var asked = calls.leader(queue.brokerName(), RequestCode.QUERY_CONSUMER_OFFSET, fields, reading);
+        return Steps.orIf(asked, SiteException.Kind.NOT_FOUND, -1L);
     }
 
     /// The answer comes before the offset is safe; that of `committed` does not.

@@ -56,6 +56,8 @@ final class TopicCopier {
         return destination
                 .topics()
                 .thenCompose(there -> {
+                    unfinished.retainAll(there.keySet());
+                    typeSent.retainAll(there.keySet());
                     var changes = new ArrayList<Supplier<CompletableFuture<Void>>>();
                     for (var topic : topics) {
                         var copies = there.getOrDefault(topic.name(), new TreeMap<>());

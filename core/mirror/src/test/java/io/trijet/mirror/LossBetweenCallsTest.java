@@ -164,11 +164,28 @@ final class LossBetweenCallsTest {
         old.store();
         old.committed = 5;
 
-        new DeadLetterCopier(old.connect(), own.connect(), Set.of(), timer, _ -> {}, Tuning.STANDARD)
-                .run()
-                .join();
+        copyDeadLetters(old, own);
 
         assertThat(own.messages).hasSize(1);
         assertThat(old.committed).isOne();
+    }
+
+    @Test
+    void dead_letters_are_copied_if_an_earlier_pass_found_their_queue_lost_and_empty() {
+        var old = new OneQueueSite("%DLQ%billing");
+        var own = new OneQueueSite("%DLQ%billing");
+        old.committed = 1;
+        copyDeadLetters(old, own);
+        old.store();
+
+        copyDeadLetters(old, own);
+
+        assertThat(own.messages).hasSize(1);
+    }
+
+    private void copyDeadLetters(OneQueueSite old, OneQueueSite own) {
+        new DeadLetterCopier(old.connect(), own.connect(), Set.of(), timer, _ -> {}, Tuning.STANDARD)
+                .run()
+                .join();
     }
 }

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /// A broker with one queue and one consumer offset, which a test can change between any two calls. A pull returns one
-/// message.
+/// message. Like RocketMQ 4, it ignores topic attributes, and reports a missing offset (-1) as 0.
 final class OneQueueSite {
     private static final Address ADDRESS = Address.parse("10.0.0.1:10911");
     private static final ClusterInfo CLUSTER = new ClusterInfo(
@@ -39,6 +39,8 @@ final class OneQueueSite {
     final List<StoredMessage> messages = new ArrayList<>();
     long minOffset;
     long committed;
+    boolean hasTopic = true;
+    int topicUpdateCount;
 
     private final Map<Integer, CompletableFuture<Void>> delays = new TreeMap<>();
     private long storedMillis;
@@ -85,15 +87,20 @@ final class OneQueueSite {
         return switch (call.code()) {
             case RequestCode.GET_BROKER_CLUSTER_INFO -> success(CLUSTER.encode());
             case RequestCode.GET_ALL_TOPIC_CONFIG -> topics();
+            case RequestCode.UPDATE_AND_CREATE_TOPIC -> {
+                topicUpdateCount++;
+                yield success(Response.NO_BODY);
+            }
             case RequestCode.GET_MIN_OFFSET, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> success("offset", minOffset);
             case RequestCode.GET_MAX_OFFSET -> success("offset", messages.size());
-            case RequestCode.QUERY_CONSUMER_OFFSET -> success("offset", committed);
+            case RequestCode.QUERY_CONSUMER_OFFSET -> success("offset", Math.max(0, committed));
             case RequestCode.UPDATE_CONSUMER_OFFSET -> {
                 committed = number(call, "commitOffset");
                 yield success(Response.NO_BODY);
             }
             case RequestCode.GET_CONSUME_STATS -> {
-                var progress = new ConsumeStats.Progress(messages.size(), committed, committed, 0);
+                long offset = Math.max(0, committed);
+                var progress = new ConsumeStats.Progress(messages.size(), offset, offset, 0);
                 yield success(new ConsumeStats(new TreeMap<>(Map.of(queue, progress)), 0).encode());
             }
             case RequestCode.PULL_MESSAGE -> pull(number(call, "queueOffset"));
@@ -108,9 +115,10 @@ final class OneQueueSite {
 
     private Frame topics() {
         var topic = TopicConfig.of(queue.topic(), 1, Permission.READ_WRITE);
-        var table = JsonObject.builder().put(topic.name(), topic.toJson()).build();
-        var text =
-                Json.write(JsonObject.builder().put("topicConfigTable", table).build());
+        var table = JsonObject.builder();
+        if (hasTopic) table.put(topic.name(), topic.toJson());
+        var text = Json.write(
+                JsonObject.builder().put("topicConfigTable", table.build()).build());
         return success(MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8)));
     }
 
