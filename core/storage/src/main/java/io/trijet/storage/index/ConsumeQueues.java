@@ -397,7 +397,7 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
         queues.removeIf(queue -> queue.maxOffset() == 0);
         var undeleted = forgotten.truncateAfter(keptFrom, cut);
-        starts.truncateAfter(cut);
+        starts.truncateAfter(keptFrom, cut, undeleted);
         pending = queues.values().stream().mapToInt(ConsumeQueue::pendingCount).sum();
         ranges.restart(queues.values());
         position = cut;

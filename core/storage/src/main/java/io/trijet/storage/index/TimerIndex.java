@@ -357,6 +357,12 @@ public final class TimerIndex extends RunIndex {
         if (cut >= position) return;
         LOG.warn("timer index truncated at={} from={}", cut, position);
         merger.giveUp();
+        dropRunsAfter(cut);
+        // The remaining runs may end before the log begins.
+        if (position < keptFrom) resetTo(Math.min(keptFrom, cut));
+    }
+
+    private void dropRunsAfter(long cut) throws IOException {
         if (!runs.isEmpty() && runs.getFirst().file().to() > cut) {
             resetTo(Math.min(cut, runs.getFirst().file().from()));
             return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,10 +49,11 @@ public final class TopicStarts {
         if (of(topic) != OF_THE_LOG) put(topic, at);
     }
 
-    /// The log now ends at `end`: forgets what a deletion that was cut has said.
-    void truncateAfter(long end) {
+    /// The log, which begins at `logStart`, now ends at `end`: forgets the starts beyond it. A topic whose deletion was
+    /// cut had a start before. It keeps one, because the deletion may be indexed again.
+    void truncateAfter(long logStart, long end, Set<String> undeleted) {
         all().forEach((topic, start) -> {
-            if (start >= end) put(topic, OF_THE_LOG);
+            if (start >= end) put(topic, undeleted.contains(topic) ? logStart : OF_THE_LOG);
         });
     }
 

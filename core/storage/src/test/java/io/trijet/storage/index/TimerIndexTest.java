@@ -110,6 +110,29 @@ final class TimerIndexTest {
     }
 
     @Test
+    void a_truncation_of_the_run_in_which_the_log_begins_leaves_the_count_exact() throws IOException {
+        var index = open();
+        index.fedTo(100);
+        index.flush();
+        var original = new TimerKey(50, 200);
+        var copy = new TimerKey(50, 1200);
+        index.add(original);
+        index.done(original);
+        index.add(copy);
+        index.fedTo(2000);
+        index.flush();
+        index.deleteBelow(1000);
+
+        index.truncateAfter(1500);
+        index.fedTo(1100);
+        index.flush();
+        index.done(original);
+        index.add(copy);
+        assertThat(index.pendingCount()).isEqualTo(1);
+        assertThat(takeAll(index)).containsExactly(copy);
+    }
+
+    @Test
     void a_run_that_is_written_for_retention_is_kept_at_the_next_start() throws IOException {
         var log = log(1, 5);
         var index = open();

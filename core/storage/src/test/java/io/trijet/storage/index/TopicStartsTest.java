@@ -60,6 +60,21 @@ final class TopicStartsTest {
         assertThat(queues.minOffset(QUEUE)).isEqualTo(3);
     }
 
+    /// After a power failure the index may be ahead of the log, whose end then comes again from the same leader.
+    @Test
+    void a_deletion_that_is_truncated_and_indexed_again_leaves_the_same_start() throws IOException {
+        var queues = open();
+        ConsumeQueuesTest.feed(queues, 40);
+        queues.topicBegins(QUEUE.topic(), 100, 4000);
+        queues.topicDeleted(QUEUE.topic(), 4100);
+        queues.fedTo(4200);
+        queues.flush();
+
+        queues.truncateAfter(4100);
+        queues.topicDeleted(QUEUE.topic(), 4100);
+        assertThat(queues.topicStart(QUEUE.topic())).isEqualTo(4100);
+    }
+
     @Test
     void a_deleted_topic_keeps_nothing_for_the_next_of_its_name() throws IOException {
         var queues = open();
