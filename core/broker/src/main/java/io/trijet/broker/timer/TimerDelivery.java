@@ -170,7 +170,7 @@ public final class TimerDelivery implements Feature {
         long of = leadership;
         context.after(REPAIR_NANOS, () -> {
             if (of != leadership) return;
-            timers.index().giveBack(timer);
+            roller.giveBack(timer);
             wake();
         });
     }

@@ -48,6 +48,12 @@ final class TimerRoller {
         clearBelow = 0;
     }
 
+    /// Gives back a timer that was taken in an earlier pass. A scan may have skipped it meanwhile, and must start over.
+    void giveBack(TimerKey timer) {
+        index.giveBack(timer);
+        if (timer.position() < limit) forgetScan();
+    }
+
     /// Whether no message waits below this position. If that is not known, or one does, it will be true some
     /// time later.
     boolean isClearBelow(long position) {

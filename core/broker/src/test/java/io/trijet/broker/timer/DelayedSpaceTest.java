@@ -178,6 +178,27 @@ final class DelayedSpaceTest {
     }
 
     @Test
+    void a_due_one_that_is_repaired_on_a_full_disk_is_not_deleted_with_the_log() {
+        var world = world(DAY, 2 << 20);
+        world.send("later", 0, "DAMAGE-ME", SmallLog.delay(30_000));
+        SmallLog.fill(world, 1);
+        assertThat(world.leader().rot("DAMAGE-ME")).isTrue();
+        SmallLog.fill(world, 4);
+        var disk = world.leader().machine().disk();
+        disk.capacity(1000 << 20);
+        disk.leave(10 << 20);
+        world.settle();
+        assertThat(SmallLog.oldest(world, "later")).isEmpty();
+
+        assertThat(world.leader().rot("FAMAGE-ME")).as("flips the bit back").isTrue();
+        world.world.runFor(15 * SECOND);
+        assertThat(world.leader().count(BrokerMetric.LOG_BYTES_DELETED)).isPositive();
+        disk.leaveAll();
+        world.world.runFor(10 * SECOND);
+        assertThat(SmallLog.oldest(world, "later")).map(ConsumerWorld::text).containsExactly("DAMAGE-ME");
+    }
+
+    @Test
     void nothing_is_deleted_early_for_retries_that_would_be_kept() {
         var world = world(DAY, Long.MAX_VALUE);
         world.createTopic("audit", 1, "+reserve.time=48");
