@@ -31,6 +31,7 @@ public final class Appender {
     private long appendCount;
     private long term;
     private long leadsFrom;
+    private long topicDeletionEnd;
     private boolean open;
     private boolean fenced;
     private boolean storedOnlyReported = true;
@@ -61,6 +62,15 @@ public final class Appender {
     /// Where the log ended when this node began to lead, the last time.
     public long leadsFrom() {
         return leadsFrom;
+    }
+
+    /// Where the last record of this leadership ends that deletes a topic; 0 if there is none.
+    public long topicDeletionEnd() {
+        return topicDeletionEnd;
+    }
+
+    public void topicDeleted(long recordEnd) {
+        topicDeletionEnd = recordEnd;
     }
 
     /// How many appends were begun, completed or not.
@@ -140,6 +150,7 @@ public final class Appender {
         assert !open : "already open in term " + term;
         term = newTerm;
         leadsFrom = log.end();
+        topicDeletionEnd = 0;
         open = true;
         fenced = false;
     }

@@ -18,10 +18,14 @@ final class LoggedStarts {
 
     private LoggedStarts() {}
 
-    static byte[] encode(SortedMap<String, Long> starts) {
+    static int encodedBytes(SortedMap<String, Long> starts) {
         int size = 0;
         for (var topic : starts.keySet()) size += FIXED_BYTES + topic.getBytes(StandardCharsets.UTF_8).length;
-        var out = ByteBuffer.allocate(size);
+        return size;
+    }
+
+    static byte[] encode(SortedMap<String, Long> starts) {
+        var out = ByteBuffer.allocate(encodedBytes(starts));
         starts.forEach((topic, start) -> {
             var name = topic.getBytes(StandardCharsets.UTF_8);
             out.putLong(start).putShort((short) name.length).put(name);

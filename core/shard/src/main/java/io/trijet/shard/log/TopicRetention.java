@@ -57,6 +57,9 @@ public final class TopicRetention {
     /// old.
     private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
+    /// A few starts are appended like any small record: on a full disk they fit into the log's preallocated space.
+    private static final long UNCHECKED_BYTES = 1 << 14;
+
     private static final Tunable MAX_PER_RECORD = new Tunable("TopicRetention.MAX_PER_RECORD", 500, 1);
 
     /// Parts of a shard that are asked. `catalog` has the broker name's topics, once `isCatalogKnown`, and has
@@ -131,7 +134,7 @@ public final class TopicRetention {
     }
 
     /// The log is to begin at `position`: topics that are kept longer must have a start by then, and others none
-    /// below. False while that is not known.
+    /// below. False while that is not known, or cannot be logged.
     public boolean logBegins(long position) {
         if (!isReady()) return false;
         long before = logStart();
@@ -148,7 +151,7 @@ public final class TopicRetention {
             if (isOver && !isDoubtful(topic, start >= before)) found.put(topic, TopicStarts.OF_THE_LOG);
         });
         if (longestMillis > 0) for (var heir : inherited.heirs()) keepNeeded(heir, position, found);
-        log(found);
+        if (!log(found)) return false;
         loggedBegin = position;
         return true;
     }
@@ -352,13 +355,27 @@ public final class TopicRetention {
         return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
     }
 
-    private void log(SortedMap<String, Long> starts) {
+    /// False if nothing was logged. Starts that were computed before a topic's deletion is indexed could undo it.
+    private boolean log(SortedMap<String, Long> starts) {
+        if (starts.isEmpty()) return true;
+        if (sources.queues.position() < sources.appender.topicDeletionEnd() || !hasRoom(starts)) return false;
         var batch = new TreeMap<String, Long>();
         for (var start : starts.entrySet()) {
             batch.put(start.getKey(), start.getValue());
             if (batch.size() == context.tuned(MAX_PER_RECORD)) append(batch);
         }
         if (!batch.isEmpty()) append(batch);
+        return true;
+    }
+
+    /// Starts lead to deletions, so they may use the space that messages leave free. Padding can double their size.
+    private boolean hasRoom(SortedMap<String, Long> starts) {
+        long bytes = 2L * LoggedStarts.encodedBytes(starts);
+        try {
+            return bytes <= UNCHECKED_BYTES || context.environment().disk().usableBytes() >= bytes;
+        } catch (IOException e) {
+            throw new UncheckedIOException("disk space for topic starts", e);
+        }
     }
 
     /// Appends one record, and empties the batch.

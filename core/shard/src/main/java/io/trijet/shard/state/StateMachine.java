@@ -244,6 +244,7 @@ public final class StateMachine {
                 payload.length,
                 (target, _) -> MemorySegment.copy(payload, 0, target, ValueLayout.JAVA_BYTE, 0, payload.length),
                 whenKnown);
+        if (!StateChangeCodec.deletedTopics(MemorySegment.ofArray(payload)).isEmpty()) appender.topicDeleted(end);
         history.apply(end, change, payload.length);
         account();
     }
