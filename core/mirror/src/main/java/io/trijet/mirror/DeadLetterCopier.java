@@ -100,14 +100,19 @@ public final class DeadLetterCopier {
                 }));
     }
 
-    /// An offset beyond the end shows that the queue has lost messages, so any of its offsets may have been reused.
-    /// It is reset at once, because new messages would hide that from a later pass.
+    /// The first offset to copy, given that of `GROUP`. One beyond the end shows that the queue has lost messages, so
+    /// any of its offsets may have been reused.
+    public static long firstUncopied(long committed, long minOffset, long maxOffset) {
+        return committed > maxOffset ? minOffset : Math.max(minOffset, committed);
+    }
+
+    /// An offset beyond the end is reset at once, because new messages would hide the loss from a later pass.
     private CompletableFuture<SiteQueues.Extent> uncopied(MessageQueue queue) {
         return old.committed(GROUP, queue)
                 .thenCompose(committed -> old.extent(queue).thenCompose(extent -> {
-                    if (committed > extent.end())
-                        return old.commit(GROUP, queue, extent.begin()).thenApply(_ -> extent);
-                    return completedFuture(new SiteQueues.Extent(Math.max(extent.begin(), committed), extent.end()));
+                    long first = firstUncopied(committed, extent.begin(), extent.end());
+                    var reset = first < committed ? old.commit(GROUP, queue, first) : Steps.done();
+                    return reset.thenApply(_ -> new SiteQueues.Extent(first, extent.end()));
                 }));
     }
 

@@ -37,8 +37,12 @@ final class OffsetTranslator {
 
     /// Offsets at the source that were translated for these queues when all before them was copied.
     private record Done(Map<MessageQueue, Long> offsets, List<MessageQueue> targets, long changeCount) {
+        /// An offset beyond the end is from before a loss, and says nothing about the messages that the queue has now.
         static Done of(MirroredTopic topic, SortedMap<MessageQueue, ConsumeStats.Progress> here) {
-            return new Done(OffsetTranslator.offsets(topic, here), topic.targets(), topic.changeCount());
+            var offsets = OffsetTranslator.offsets(topic, here);
+            offsets.replaceAll(
+                    (queue, offset) -> offset > here.getOrDefault(queue, NONE).brokerOffset() ? 0 : offset);
+            return new Done(offsets, topic.targets(), topic.changeCount());
         }
     }
 

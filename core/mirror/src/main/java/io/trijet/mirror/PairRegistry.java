@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,12 @@ record PairRegistry(SiteCalls calls) {
 
     static String key(String topic, String mirror) {
         return topic + "/" + mirror;
+    }
+
+    /// Empty for a key of another mirror.
+    static Optional<String> topicOf(String key, String mirror) {
+        var suffix = key("", mirror);
+        return key.endsWith(suffix) ? Optional.of(key.substring(0, key.length() - suffix.length())) : Optional.empty();
     }
 
     /// Those of one topic.

@@ -59,10 +59,21 @@ final class ResumePoint {
                         .thenCompose(copies -> parts.source()
                                 .extent(from)
                                 .thenCompose(source -> search(copies, source, target)
+                                        .thenCompose(found -> found.map(CompletableFuture::completedFuture)
+                                                .orElseGet(() -> beginning(source)))
                                         .thenApply(found -> {
                                             isFirstSearch = false;
-                                            return found.orElse(Bookmark.at(source.begin()));
+                                            return found;
                                         }))));
+    }
+
+    /// Before the source's minimum if the mirror had not come that far, so that the copier counts what it has missed.
+    private CompletableFuture<Bookmark> beginning(SiteQueues.Extent source) {
+        if (source.begin() == 0) return completedFuture(Bookmark.at(0));
+        return parts.source()
+                .committed(parts.source().reader(), from)
+                .thenApply(
+                        committed -> Bookmark.at(committed < 0 ? source.begin() : Math.min(committed, source.begin())));
     }
 
     private CompletableFuture<Optional<Bookmark>> search(

@@ -88,6 +88,11 @@ final class SiteCalls {
         });
     }
 
+    /// Whether any response so far has listed it.
+    boolean wasListed(String broker) {
+        return listed.contains(broker);
+    }
+
     /// False only if no name server has ever listed it: one may be out of date, and RocketMQ omits a broker that is
     /// down.
     CompletableFuture<Boolean> hasBroker(String broker) {

@@ -62,11 +62,22 @@ final class TopicPairing {
                             name -> Objects.requireNonNull(topics.get(name)).startOver());
                 })
                 .thenCompose(there -> registry.readValues().thenCompose(recorded -> {
+                    recorded.forEach(this::reportUnlisted);
                     var left = new ArrayDeque<>(topics.values());
                     for (var topic : left)
                         topic.atDestination(MirroredTopic.counts(there.getOrDefault(topic.name(), new TreeMap<>())));
                     return Steps.during(() -> !left.isEmpty(), () -> pair(left.remove(), recorded));
                 }));
+    }
+
+    /// RocketMQ omits a broker that is down. If it was down at startup, only the recorded pairs show that it exists.
+    private void reportUnlisted(String key, String pairs) {
+        if (PairRegistry.topicOf(key, parts.name()).filter(this::isWanted).isEmpty()) return;
+        for (var broker : QueuePairs.parse(pairs).bySource().keySet())
+            if (!parts.source().calls().wasListed(broker))
+                parts.notes()
+                        .once("warning: the source does not list " + broker + ", which was mirrored earlier."
+                                + " If it is only down, its messages and offsets are not copied until it returns");
     }
 
     private boolean isWanted(String name) {

@@ -49,6 +49,17 @@ final class OffsetTranslatorTest {
     }
 
     @Test
+    void an_offset_beyond_the_end_of_the_source_queue_passes_no_copy() {
+        destination.storeCopy(source.store());
+        source.committed = 2;
+        destination.committed = -1;
+
+        translate(newTopic());
+
+        assertThat(destination.committed).isZero();
+    }
+
+    @Test
     void a_recreated_topic_is_translated_although_its_offsets_are_the_same() {
         destination.storeCopy(source.store());
         source.committed = 1;
@@ -63,6 +74,7 @@ final class OffsetTranslatorTest {
     @Test
     void a_topic_is_remembered_only_while_it_is_mirrored() {
         destination.store();
+        source.store();
         var topic = newTopic();
         translate(topic);
         source.committed = 1;

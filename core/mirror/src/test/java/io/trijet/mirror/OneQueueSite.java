@@ -12,6 +12,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.Json;
@@ -29,7 +30,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /// A broker with one queue and one consumer offset, which a test can change between any two calls. A pull returns one
-/// message. Like RocketMQ 4, it ignores topic attributes, and reports a missing offset (-1) as 0.
+/// message. Like RocketMQ 4, it ignores topic attributes, and reports a missing offset (-1) as 0 until a
+/// message has expired.
 final class OneQueueSite {
     private static final Address ADDRESS = Address.parse("10.0.0.1:10911");
     private static final ClusterInfo CLUSTER = new ClusterInfo(
@@ -37,6 +39,7 @@ final class OneQueueSite {
 
     final MessageQueue queue;
     final List<StoredMessage> messages = new ArrayList<>();
+    final Map<String, String> pairs = new TreeMap<>();
     long minOffset;
     long committed;
     boolean hasTopic = true;
@@ -93,7 +96,8 @@ final class OneQueueSite {
             }
             case RequestCode.GET_MIN_OFFSET, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> success("offset", minOffset);
             case RequestCode.GET_MAX_OFFSET -> success("offset", messages.size());
-            case RequestCode.QUERY_CONSUMER_OFFSET -> success("offset", Math.max(0, committed));
+            case RequestCode.QUERY_CONSUMER_OFFSET ->
+                committed < 0 && minOffset > 0 ? notFound() : success("offset", Math.max(0, committed));
             case RequestCode.UPDATE_CONSUMER_OFFSET -> {
                 committed = number(call, "commitOffset");
                 yield success(Response.NO_BODY);
@@ -108,7 +112,10 @@ final class OneQueueSite {
             case RequestCode.GET_CONSUMER_LIST_BY_GROUP ->
                 frame(ResponseCode.CONSUMER_NOT_ONLINE, Fields.NONE, Response.NO_BODY);
             case RequestCode.GET_KVLIST_BY_NAMESPACE ->
-                frame(ResponseCode.QUERY_NOT_FOUND, Fields.NONE, Response.NO_BODY);
+                PairRegistry.NAMESPACE.equals(call.fields().get("namespace"))
+                        ? success(new KvTable(pairs).encode())
+                        : notFound();
+            case RequestCode.PUT_KV_CONFIG -> success(Response.NO_BODY);
             default -> throw new AssertionError(call);
         };
     }
@@ -137,6 +144,10 @@ final class OneQueueSite {
 
     private static int number(MirrorLink.Call call, String field) {
         return Integer.parseInt(String.valueOf(call.fields().get(field)));
+    }
+
+    private static Frame notFound() {
+        return frame(ResponseCode.QUERY_NOT_FOUND, Fields.NONE, Response.NO_BODY);
     }
 
     private static Frame success(String field, long value) {

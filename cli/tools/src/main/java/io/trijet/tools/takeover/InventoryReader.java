@@ -108,7 +108,9 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                     .orElse(new TreeMap<>());
             for (var queue : queues.entrySet()) {
                 var range = queue.getValue();
-                long left = range.maxOffset() - Math.max(range.minOffset(), copiedTo(address, queue.getKey()));
+                long first = DeadLetterCopier.firstUncopied(
+                        copiedTo(address, queue.getKey()), range.minOffset(), range.maxOffset());
+                long left = range.maxOffset() - first;
                 if (left > 0) counts.merge(Names.groupOf(topic).orElse(topic), left, Long::sum);
             }
         }

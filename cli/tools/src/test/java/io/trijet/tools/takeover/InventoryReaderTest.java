@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// An old broker with the group `g`, which has 71 dead letters.
@@ -37,6 +38,7 @@ final class InventoryReaderTest {
 
     private volatile int statsCode = ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST;
     private volatile String unreportedQueue = "";
+    private volatile String copiedTo = "";
 
     private Response answer(Frame request) {
         return switch (request.code()) {
@@ -61,6 +63,10 @@ final class InventoryReaderTest {
             case RequestCode.GET_CONSUMER_CONNECTION_LIST ->
                 Response.reject(ResponseCode.CONSUMER_NOT_ONLINE, "nobody");
             case RequestCode.GET_CONSUME_STATS -> Response.reject(statsCode, "no progress");
+            case RequestCode.QUERY_CONSUMER_OFFSET ->
+                copiedTo.isEmpty()
+                        ? Response.reject(ResponseCode.SYSTEM_ERROR, "not known here")
+                        : Response.ok(Fields.of("offset", copiedTo));
             default -> Response.reject(ResponseCode.SYSTEM_ERROR, "not known here");
         };
     }
@@ -94,6 +100,18 @@ final class InventoryReaderTest {
                     .filteredOn(finding -> finding.verdict() == Finding.Verdict.PENDING)
                     .singleElement()
                     .satisfies(finding -> assertThat(finding.why()).startsWith("3 "));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 71", "79, 1", "80, 0", "81, 71"})
+    void dead_letters_count_as_copied_only_below_an_offset_within_their_queue(String offset, long left)
+            throws Exception {
+        copiedTo = offset;
+        try (var broker = new AnsweringBroker(this::answer)) {
+            var counts = reader(broker).read().brokers().getFirst().deadLetters();
+
+            assertThat(counts.getOrDefault("g", 0L)).isEqualTo(left);
         }
     }
 
