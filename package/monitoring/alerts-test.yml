@@ -203,8 +203,6 @@ tests:
       - {series: 'rocketmq_consumer_lag_latency{consumer_group="billing", topic="orders"}', values: '90000x10'}
       - {series: 'trijet_mirror_last_success_timestamp_seconds{mirror="west", topic="orders"}', values: '60x10'}
       - {series: 'trijet_mirror_last_success_timestamp_seconds{mirror="west", topic="audit"}', values: '0+60x10'}
-      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="orders"}', values: '0x4 7x5'}
-      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="audit"}', values: '3x10'}
     alert_rule_test:
       - eval_time: 6m
         alertname: TrijetMirrorBehind
@@ -216,11 +214,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, mirror: west, topic: orders}
             exp_annotations: {summary: "mirror west has not synchronized orders for over two minutes"}
-      - eval_time: 6m
+  # Misses while running, before the first sample, and before a restart. An old miss is no news, even after a gap.
+  - interval: 1m
+    input_series:
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="orders"}', values: '0x24 7x15'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="new"}', values: '_x25 7x15'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="restarted"}', values: '3x5 stale _x18 7x15'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="audit"}', values: '3x40'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="gap"}', values: '3x5 stale _x18 3x15'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="complete"}', values: '_x25 0x15'}
+    alert_rule_test:
+      - eval_time: 27m
         alertname: TrijetMirrorMissedMessages
         exp_alerts:
           - exp_labels: {severity: critical, mirror: west, topic: orders}
             exp_annotations: {summary: "the source deleted messages of orders before mirror west copied them"}
+          - exp_labels: {severity: critical, mirror: west, topic: new}
+            exp_annotations: {summary: "the source deleted messages of new before mirror west copied them"}
+          - exp_labels: {severity: critical, mirror: west, topic: restarted}
+            exp_annotations: {summary: "the source deleted messages of restarted before mirror west copied them"}
+      - {eval_time: 37m, alertname: TrijetMirrorMissedMessages}
   # A series begins with its first drop. Leadership moves during the alert, with a gap, and again after it.
   - interval: 1m
     input_series:

@@ -102,8 +102,9 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "mirror {{ $labels.mirror }} has not synchronized {{ $labels.topic }} for over two minutes"}
+      # What expired while the mirror was down is in its first sample, which increase() does not count.
       - alert: TrijetMirrorMissedMessages
-        expr: increase(trijet_mirror_gone_messages_total[10m]) > 0
+        expr: increase(trijet_mirror_gone_messages_total[10m]) > 0 or (trijet_mirror_gone_messages_total > 0 unless trijet_mirror_gone_messages_total == last_over_time(trijet_mirror_gone_messages_total[1d] offset 10m))
         labels: {severity: critical}
         annotations: {summary: "the source deleted messages of {{ $labels.topic }} before mirror {{ $labels.mirror }} copied them"}
       # The time of a drop is replicated. Unlike increase(), it shows the first drop of a series, and a new leader is no news.

@@ -49,8 +49,7 @@ final class LeftBehind {
         long lag = sum(
                 progress.entrySet(),
                 queue -> Names.isRetryTopic(queue.getKey().topic()),
-                queue -> Math.max(
-                        0, queue.getValue().brokerOffset() - queue.getValue().oldestOffset()));
+                queue -> queue.getValue().countFrom(queue.getValue().oldestOffset()));
         return accounts("consumerGroup", group).thenAccept(known -> {
             var accounts = known.orElse(List.of());
             long waiting =

@@ -4,11 +4,14 @@ package io.trijet.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Tuning;
+import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.MessageQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +60,19 @@ final class OffsetTranslatorTest {
         translate(newTopic());
 
         assertThat(destination.committed).isZero();
+    }
+
+    @Test
+    void an_offset_beyond_the_end_of_the_retry_queue_hides_no_retries() {
+        var progress = Map.of(
+                source.queue,
+                new ConsumeStats.Progress(1, 1, 1, 0),
+                new MessageQueue("%RETRY%billing", "broker-a", 0),
+                new ConsumeStats.Progress(2, 3, 3, 0));
+
+        new LeftBehind(parts).ofGroup("billing", Set.of("orders"), progress).join();
+
+        assertThat(notes).anyMatch(note -> note.contains("2 retry messages of group billing"));
     }
 
     @Test

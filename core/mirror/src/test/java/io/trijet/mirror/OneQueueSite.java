@@ -115,6 +115,8 @@ final class OneQueueSite {
                 PairRegistry.NAMESPACE.equals(call.fields().get("namespace"))
                         ? success(new KvTable(pairs).encode())
                         : notFound();
+            case RequestCode.GET_ACCOUNTS ->
+                frame(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, Fields.NONE, Response.NO_BODY);
             case RequestCode.PUT_KV_CONFIG -> success(Response.NO_BODY);
             default -> throw new AssertionError(call);
         };

@@ -226,7 +226,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
             var stats = stats(address, group);
             rate += stats.consumeTps();
             long missing = stats.queues().values().stream()
-                    .mapToLong(queue -> Math.max(0, queue.brokerOffset() - queue.oldestOffset()))
+                    .mapToLong(queue -> queue.countFrom(queue.oldestOffset()))
                     .sum();
             lag.put(leader.getKey(), missing);
         }
@@ -264,10 +264,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return stats(address, group).queues().entrySet().stream()
                 .collect(Collectors.toMap(
                         queue -> queue.getKey().topic(),
-                        queue -> Math.max(
-                                0,
-                                queue.getValue().brokerOffset()
-                                        - queue.getValue().consumerOffset()),
+                        queue -> queue.getValue().countFrom(queue.getValue().consumerOffset()),
                         Long::sum,
                         TreeMap::new));
     }

@@ -11,6 +11,7 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
@@ -112,6 +113,21 @@ final class InventoryReaderTest {
             var counts = reader(broker).read().brokers().getFirst().deadLetters();
 
             assertThat(counts.getOrDefault("g", 0L)).isEqualTo(left);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 4, 1", "5, 5, 0", "5, 6, 5", "0, 6, 0"})
+    void messages_count_as_consumed_only_below_an_offset_within_their_queue(long end, long offset, long left)
+            throws Exception {
+        var queues = Map.of(new MessageQueue("T", "broker-a", 0), new ConsumeStats.Progress(end, offset, offset, 0));
+        var stats = new ConsumeStats(new TreeMap<>(queues), 0);
+        try (var broker = new AnsweringBroker(request ->
+                request.code() == RequestCode.GET_CONSUME_STATS ? Response.ok(stats.encode()) : answer(request))) {
+            long ofTopic = reader(broker).lagOf("T").getOrDefault("g", 0L);
+            long ofGroup = reader(broker).read().consumers().getFirst().totalLag();
+
+            assertThat(List.of(ofTopic, ofGroup)).containsOnly(left);
         }
     }
 

@@ -31,6 +31,12 @@ public record ConsumeStats(SortedMap<MessageQueue, Progress> queues, double cons
             return Math.max(0, pullOffset - consumerOffset);
         }
 
+        /// The messages from one of the group's offsets on. An offset beyond the end is from before a loss, so any
+        /// message may be unread: the result is then an upper bound.
+        public long countFrom(long offset) {
+            return offset > brokerOffset ? brokerOffset : brokerOffset - offset;
+        }
+
         private JsonObject toJson() {
             var object = JsonObject.builder()
                     .put("brokerOffset", brokerOffset + shown.fromTopics)
