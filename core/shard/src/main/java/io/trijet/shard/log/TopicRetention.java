@@ -152,6 +152,7 @@ public final class TopicRetention {
         });
         if (longestMillis > 0) for (var heir : inherited.heirs()) keepNeeded(heir, position, found);
         if (!log(found)) return false;
+        strays.keySet().removeIf(topic -> start(topic) == TopicStarts.OF_THE_LOG);
         loggedBegin = position;
         return true;
     }

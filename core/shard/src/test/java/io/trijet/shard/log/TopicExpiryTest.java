@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.Attributes;
 import io.trijet.shard.ShardFixture;
+import io.trijet.shard.state.StateChange;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +109,21 @@ final class TopicExpiryTest {
         shard.runSeconds(1);
 
         assertThat(shard.indexes.queues().topicStart("audit")).isZero();
+    }
+
+    @Test
+    void the_grace_period_of_a_deleted_topic_is_forgotten_with_its_start() {
+        var queues = shard.indexes.queues();
+        shard.retainHours("audit", 720);
+        replaceLog();
+        shard.propose(new StateChange.TopicsDeleted(List.of("audit")));
+        replaceLog();
+        replaceLog();
+        shard.on(() -> assertThat(queues.topicStarts()).isEmpty());
+
+        shard.on(() -> queues.topicBegins("audit", queues.logStart(), queues.position()));
+        replaceLog();
+        shard.on(() -> assertThat(queues.topicStarts()).containsKey("audit"));
     }
 
     @Test
