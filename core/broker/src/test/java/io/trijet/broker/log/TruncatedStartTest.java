@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 final class TruncatedStartTest {
     private final ConsumerWorld world =
             ConsumerWorld.configured(ReplicationMode.ASYNC, 2, SmallLog.keeping(Duration.ofHours(1), 2 << 20));
+    private final ConsumerWorld.Node former = world.leader();
 
     @Test
     void the_former_leader_keeps_the_messages_of_a_topic_whose_deletion_was_lost() {
-        var former = world.leader();
         world.createTopic("kept", 1, "+reserve.time=720");
         world.world.runFor(5 * SECOND);
         world.network.isolate(former.config.self());
@@ -28,6 +28,19 @@ final class TruncatedStartTest {
         assertThat(world.ask(former, world.connect(), RequestCode.DELETE_TOPIC_IN_BROKER, topic)
                         .code())
                 .isZero();
+        assertKeepsLaterMessages();
+    }
+
+    @Test
+    void the_former_leader_keeps_the_messages_of_a_topic_whose_start_was_among_the_lost_records() {
+        world.createTopic("kept", 1, "+reserve.time=720,+reserve.size=1MiB");
+        world.world.runFor(5 * SECOND);
+        world.network.isolate(former.config.self());
+        for (int i = 0; i < 12; i++) world.send("kept", 0, "x".repeat(100_000));
+        assertKeepsLaterMessages();
+    }
+
+    private void assertKeepsLaterMessages() {
         world.world.runFor(5 * SECOND);
         promote(world.node(1));
         world.network.healAll();
