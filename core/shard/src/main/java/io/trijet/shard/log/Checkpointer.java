@@ -59,6 +59,8 @@ public final class Checkpointer {
     /// Called every now and then: takes one if it is time.
     public void tick() {
         if (writing != null || isPaused || !sources.indexer.isCaughtUp()) return;
+        // Two checkpoints are kept, and a power failure voids those beyond the fsynced log.
+        if (lastPosition > sources.housekeeping.persistedEnd()) return;
         long position = sources.indexer.position();
         // After a start the state may be that of a later position than the queues.
         if (sources.machine.safeStateEnd() > position) return;

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /// Periodic maintenance of a shard: monitors disk space and deletes the parts of the log that are no longer needed.
 ///
 /// Owned by the shard's lane. The leader logs `start = P`, based on the limits and the disks of the whole cluster
-/// (`ClusterRetention`). Every member deletes below P once that record is safe, as far as its own indexes and
-/// checkpoints allow.
+/// (`ClusterRetention`). Every member deletes below P once that record is safe and fsynced, as far as its own indexes
+/// and checkpoints allow.
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
     private static final long LEFT_BY_MESSAGES_BYTES = 1 << 16;
@@ -63,6 +63,7 @@ public final class Housekeeping {
     private final Sources sources;
     private final NodeConfig config;
     private final List<Runnable> chores = new ArrayList<>();
+    private final UnsyncedStarts unsynced = new UnsyncedStarts();
     private LongPredicate mayBeginAt = _ -> true;
     private LongPredicate beforeStart = _ -> true;
     private LongUnaryOperator reclaimableBelow = _ -> 0;
@@ -177,6 +178,7 @@ public final class Housekeeping {
     /// The log's oldest needed position, as the leader logged it. Deleted with the next round: now the log is
     /// being read.
     public void deleteBelow(long position) {
+        unsynced.replaced(wantedStart, sources.replication.safeEnd());
         wantedStart = Math.max(wantedStart, position);
     }
 
@@ -185,17 +187,23 @@ public final class Housekeeping {
     public void begin(long position, long start) {
         stateFrom = position;
         wantedStart = start;
+        unsynced.restart(position);
     }
 
     /// After a truncation that loses data, a start above `position` would apply to records that are yet to come.
     public void truncated(long position) {
         forgetCopies();
+        unsynced.restart(position);
         if (wantedStart > position) wantedStart = sources.log.startPosition();
     }
 
     /// The highest start that a leader has logged, as far as this member has read.
     long wantedStart() {
         return wantedStart;
+    }
+
+    long persistedEnd() {
+        return sources.log.persistedEnd();
     }
 
     private void tick() {
@@ -322,10 +330,11 @@ public final class Housekeeping {
     }
 
     private void deleteUnneeded() throws IOException {
+        long allowed = Math.min(wantedStart, unsynced.advance(persistedEnd()));
         if (sources.indexes.position() < stateFrom) return;
         sources.keeper.deleteUnserved();
         long start = sources.log.startPosition();
-        long position = sources.log.startAfterDeleting(Math.min(wantedStart, needed()));
+        long position = sources.log.startAfterDeleting(Math.min(allowed, needed()));
         if (position > start && !sources.keeper.isKeptBelow(position, this::deleteKept)) return;
         if (position > start) deleteBelow(position, start);
         sources.keeper.compact();
