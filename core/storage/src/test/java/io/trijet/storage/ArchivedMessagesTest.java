@@ -5,9 +5,12 @@ import static io.trijet.storage.KeptFixture.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.storage.index.EntryLayout;
 import io.trijet.storage.kept.ArchivedFile;
 import io.trijet.storage.record.ArchivedRecordException;
+import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Kept messages that are in the archive only.
 final class ArchivedMessagesTest {
@@ -166,6 +170,95 @@ final class ArchivedMessagesTest {
             if (round % 2 == 1) lagging.replica.deleteSegments(SEGMENTS);
             lagging.restart();
         }
+    }
+
+    /// With `flush = async`, a record is safe before it is fsynced.
+    @Test
+    void messages_survive_the_loss_of_the_unsynced_record_that_lists_their_file() throws IOException {
+        listFileWithoutFsync();
+        test.archived.clear();
+        test.restart();
+        assertThat(test.read(QUEUES.get(0))).isEqualTo(texts(0));
+    }
+
+    @Test
+    void a_file_leaves_the_disk_once_the_record_that_lists_it_is_fsynced() throws IOException {
+        long before = keptBytes();
+        listFileWithoutFsync();
+        test.replica.fixture.on(test.replica.log::persist);
+        appendWithoutFsync();
+        test.replica.fixture.settle();
+        assertThat(keptBytes()).isLessThan(before);
+    }
+
+    private void listFileWithoutFsync() throws IOException {
+        assertThat(test.store(0)).isTrue();
+        appendWithoutFsync();
+        test.follow();
+    }
+
+    private void appendWithoutFsync() throws IOException {
+        test.replica.fixture.on(() -> {
+            test.replica.log.append(RecordKind.STATE, 1, 0, (_, _) -> {});
+            test.replica.log.write();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing", "unreadable", "wrong"})
+    void a_file_whose_last_record_cannot_be_located_counts_as_damaged(String fault) throws IOException {
+        test.restart();
+        var kept = test.replica.fixture.shard().directory("kept");
+        var name = kept.names().getFirst();
+        long place = lastPlace(kept.bytes(name));
+        switch (fault) {
+            case "missing" -> kept.delete(name);
+            case "unreadable" -> kept.spoil(name, place);
+            default -> kept.rot(name, place, 1);
+        }
+        test.replica.fixture.on(() -> {
+            var upload = test.archive.next(0, 0);
+            // The archiver reads the file's time there.
+            if (upload.isPresent())
+                test.replica.log.glance(upload.get().lastRecord(), 1).close();
+        });
+        assertThat(test.replica.exchange.damagedFiles()).hasSize(1);
+    }
+
+    /// The layout is drawn in `KeptFile` and `KeptShape`.
+    private static long lastPlace(byte[] file) {
+        var frame = ByteBuffer.wrap(file);
+        long entryBytes = frame.getLong(40) * EntryLayout.BYTES;
+        long tableBytes = frame.getInt(48);
+        return file.length - 64 - 2 * tableBytes - entryBytes - 16;
+    }
+
+    @Test
+    void a_compaction_that_ends_after_its_range_was_archived_does_not_stop_archiving() throws IOException {
+        assertThat(test.store(0)).isTrue();
+        test.follow();
+        assertThat(test.store(0)).isTrue();
+        // Its first file ends in the middle of the leader's second one.
+        var follower = new ArchiveFixture(new KeptFixture(2, 3000), test);
+        var fixture = follower.replica.fixture;
+        follower.replica.write(1200);
+        follower.replica.deleteSegments(SEGMENTS);
+        follower.archived.putAll(test.archived.headMap(test.archived.lastKey()));
+        follower.follow();
+
+        fixture.shard().faults().slowUntil(Long.MAX_VALUE, Duration.ofSeconds(3).toNanos());
+        follower.replica.deleteSegments(SEGMENTS);
+        fixture.shard().faults().clear();
+        follower.archived.putAll(test.archived);
+        for (int round = 0; round < 5; round++) {
+            follower.follow();
+            follower.replica.deleteSegments(SEGMENTS);
+        }
+
+        assertThat(follower.store(0)).as("it archives as the next leader").isTrue();
+        assertThat(fixture.meter().count(StorageMetric.ARCHIVED_FILES_REPLACED)).isEqualTo(3);
+        follower.restart();
+        assertThat(follower.read(QUEUES.get(0))).isEqualTo(texts(0));
     }
 
     @Test

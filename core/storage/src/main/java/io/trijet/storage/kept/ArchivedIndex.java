@@ -9,6 +9,7 @@ import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.time.Duration;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class ArchivedIndex {
     static final String NAME = "indexing";
 
     private static final Tunable PIECE_BYTES = new Tunable("ArchivedIndex.PIECE_BYTES", 1 << 20, 256);
+    private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
     private final StorageContext context;
     private final ObjectStorage archive;
@@ -28,6 +30,9 @@ final class ArchivedIndex {
     private final KeptMessages kept;
     private final ArchivedFile archived;
     private final Outcome outcome;
+    /// The record that lists the file ends at or below this position.
+    private final long listedEnd;
+
     private final CRC32C checksum = new CRC32C();
     private @Nullable DiskFile file;
     private boolean isOver;
@@ -57,6 +62,7 @@ final class ArchivedIndex {
         this.kept = kept;
         this.archived = archived;
         this.outcome = outcome;
+        listedEnd = log.writtenEnd();
     }
 
     void start() {
@@ -135,9 +141,20 @@ final class ArchivedIndex {
                 Fsynced.then(
                         () -> {
                             target.close();
-                            if (!isOver) name(kept.nextName());
+                            nameOnceLogIsFsynced();
                         },
                         this::diskFailed));
+    }
+
+    /// The index replaces the local records, and after that only the log says which object has them.
+    private void nameOnceLogIsFsynced() {
+        if (isOver) return;
+        try {
+            if (log.persistedEnd() >= listedEnd) name(kept.nextName());
+            else context.lane().at(context.clock().nanos() + POLL_NANOS, this::nameOnceLogIsFsynced);
+        } catch (IOException e) {
+            diskFailed(e);
+        }
     }
 
     private void name(String name) throws IOException {

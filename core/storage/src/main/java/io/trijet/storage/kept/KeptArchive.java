@@ -8,6 +8,7 @@ import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -205,7 +206,7 @@ public final class KeptArchive implements ArchivedRecords {
 
     /// The oldest file that is here whole, if the whole ones take more than `maxBytes`. The last one is still being
     /// continued, and what the archive has up to `archivedEnd` is about to leave.
-    public Optional<Upload> next(long maxBytes, long archivedEnd) throws IOException {
+    public Optional<Upload> next(long maxBytes, long archivedEnd) {
         var whole = kept.files().stream()
                 .filter(file -> !file.isArchived() && file.dataBytes() > 0)
                 .toList();
@@ -218,11 +219,20 @@ public final class KeptArchive implements ArchivedRecords {
                 && !oldest.isCut()
                 && oldest.to() <= log.startPosition()
                 && oldest.to() > archivedEnd;
-        if (!isReady) return Optional.empty();
-        var shape = oldest.shape();
-        long lastRecord = kept.lastRecord(oldest);
-        var content = new ArchivedContent(kept.disk().open(oldest.name()), shape);
-        return Optional.of(new Upload(content, shape.from(), shape.to(), shape.wholeCrc(), lastRecord));
+        return isReady ? upload(oldest) : Optional.empty();
+    }
+
+    /// Empty if the file turns out to be damaged. Places have no checksum, so the last record itself is read.
+    private Optional<Upload> upload(KeptFile file) {
+        var shape = file.shape();
+        try {
+            long lastRecord = RecordLayout.position(file.record(kept.lastRecord(file), this), 0);
+            var content = new ArchivedContent(kept.disk().open(file.name()), shape);
+            return Optional.of(new Upload(content, shape.from(), shape.to(), shape.wholeCrc(), lastRecord));
+        } catch (IOException e) {
+            kept.unreadable(file, e);
+            return Optional.empty();
+        }
     }
 
     /// The archive did not take it.
@@ -242,7 +252,7 @@ public final class KeptArchive implements ArchivedRecords {
                 .toList();
     }
 
-    /// Replaces local copies with the index of the next archived file that is still complete locally, or whose
+    /// Replaces local copies with the index of the next archived file that still has local records, or whose
     /// index is damaged. Call periodically.
     public void replaceNext() {
         if (kept.isIncomplete()) return;
@@ -251,11 +261,18 @@ public final class KeptArchive implements ArchivedRecords {
         for (var file : kept.files())
             if (isListed(file) && !kept.damage().has(file))
                 here.add(file.shape().to());
+        // A compaction that began before an index arrived brings a part of its range back to the disk.
+        for (var file : kept.files())
+            if (!file.isArchived()) firstOverlapping(file).map(ArchivedFile::to).ifPresent(here::remove);
         var next = missing(files.values(), here);
         if (next.isEmpty()) return;
         var copy = new ArchivedIndex(context, archive.get(), log, kept, next.get(), new Outcome(next.get()));
         copying = copy;
         copy.start();
+    }
+
+    private Optional<ArchivedFile> firstOverlapping(KeptFile local) {
+        return files.tailMap(local.from() + 1).values().stream().findFirst().filter(file -> file.from() < local.to());
     }
 
     private Optional<ArchivedFile> missing(Collection<ArchivedFile> all, Set<Long> here) {
