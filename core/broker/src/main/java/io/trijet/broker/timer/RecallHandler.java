@@ -21,6 +21,7 @@ import io.trijet.shard.timer.Timers;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.TimerKey;
+import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -109,19 +110,25 @@ public final class RecallHandler implements Feature {
                         ResponseCode.SERVICE_NOT_AVAILABLE, "the message is being recalled or copied: try again");
             // Already recalled; the client is retrying because it missed the response.
             else answer(handle, exchange);
+        } catch (CorruptRecordException _) {
+            exchange.reject(
+                    ResponseCode.SERVICE_NOT_AVAILABLE, "the delayed message is corrupt: retry once it is repaired");
         } catch (IOException e) {
             throw new UncheckedIOException("recall of " + handle, e);
         }
     }
 
+    /// Throws `CorruptRecordException` for a pending copy that cannot be read: it would be delivered after its repair.
     private List<Copy> copies(RecallHandle handle) throws IOException {
         var copies = new ArrayList<Copy>();
         var key = MessageKeys.indexed(Names.TIMER_TOPIC, handle.uniqueKey());
-        for (var hit : keys.query(key, MAX_HITS, 0, Long.MAX_VALUE))
-            writer.read(hit.position())
-                    .filter(found -> isMeant(found, handle))
-                    .map(found -> new Copy(found, new TimerKey(handle.dueMillis(), hit.position())))
-                    .ifPresent(copies::add);
+        for (var hit : keys.query(key, MAX_HITS, 0, Long.MAX_VALUE)) {
+            var timer = new TimerKey(handle.dueMillis(), hit.position());
+            var message = writer.read(hit.position());
+            if (message.isEmpty() && timers.index().isPending(timer))
+                throw new CorruptRecordException(hit.record(), "a pending delayed message cannot be read");
+            message.filter(found -> isMeant(found, handle)).ifPresent(found -> copies.add(new Copy(found, timer)));
+        }
         return copies;
     }
 

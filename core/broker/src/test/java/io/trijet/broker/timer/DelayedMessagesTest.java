@@ -175,6 +175,24 @@ final class DelayedMessagesTest {
     }
 
     @Test
+    void a_recall_is_rejected_while_a_pending_copy_is_corrupt() {
+        var world = single();
+        long due = world.leader().machine().clock().wallMillis() + 30_000;
+        var properties = "TIMER_DELIVER_MS\u0001" + due + "\u0002UNIQ_KEY\u00010A0B\u0002";
+        world.send("T", 0, "readable", properties);
+        var handle = handle(world.send("T", 0, "DAMAGE-ME", properties));
+        world.settle();
+        assertThat(world.leader().rot("DAMAGE-ME")).isTrue();
+
+        assertThat(recall(world, "T", handle).code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
+
+        assertThat(world.leader().rot("FAMAGE-ME")).as("flips the bit back").isTrue();
+        assertThat(recall(world, "T", handle).code()).isEqualTo(ResponseCode.SUCCESS);
+        world.world.runFor(40 * SECOND);
+        assertThat(texts(world)).isEmpty();
+    }
+
+    @Test
     void a_recall_that_is_not_safe_yet_is_not_confirmed_to_who_asks_again() {
         var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
         world.createTopic("T", 1);
