@@ -8,7 +8,6 @@ import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.snapshot.SnapshotSender;
 import io.trijet.replication.state.HardStateStore;
-import io.trijet.replication.wire.MemberCodec;
 import io.trijet.replication.wire.MemberMessage;
 import io.trijet.replication.wire.MemberMessage.Align;
 import io.trijet.replication.wire.MemberMessage.Aligned;
@@ -206,7 +205,7 @@ public final class FollowerReplicator {
 
     private void align(MemberMessage.State state) throws IOException {
         var log = parts.local().log();
-        var ours = history(log.startPosition(), log.writtenEnd(), MemberCodec.latest(log.terms()));
+        var ours = history(log.startPosition(), log.writtenEnd(), log.terms());
         var theirs = history(state.start().position(), state.last().position(), state.terms());
         var common = ours.commonWith(theirs);
         // This log is the same there. It may be all that makes a checkpoint possible that the follower needs.

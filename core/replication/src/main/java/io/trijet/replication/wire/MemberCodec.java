@@ -91,8 +91,8 @@ public final class MemberCodec {
     public static final int WITH_KEPT = 3;
     /// The newest version spoken here.
     static final int NEWEST = FeatureLevel.NEWEST;
-    /// The maximum number of terms in a hello, which lists the latest ones. A log that matches only in earlier
-    /// terms is reset.
+    /// The maximum number of terms in a hello, which lists the latest ones. The leader compares them with all of its
+    /// own, so this limits the terms of a divergent tail, not the terms that a follower may miss.
     static final int MAX_TERMS = 512;
 
     /// Room for any head: the largest is a hello.
