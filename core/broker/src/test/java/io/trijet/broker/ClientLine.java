@@ -13,6 +13,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 public final class ClientLine implements Connection {
     private final World world;
     private final Address remote;
-    private final Map<Integer, Frame> answers = new TreeMap<>();
+    private final Map<Integer, Frame> answers = new LinkedHashMap<>();
     private final Map<Integer, Long> answeredNanos = new TreeMap<>();
     private final List<Frame> pushes = new ArrayList<>();
     private final List<Runnable> whenClosed = new ArrayList<>();
@@ -40,6 +41,11 @@ public final class ClientLine implements Connection {
 
     public Optional<Frame> answer(int opaque) {
         return Optional.ofNullable(answers.get(opaque));
+    }
+
+    /// The opaques of the responses, in their order of arrival.
+    public List<Integer> answered() {
+        return List.copyOf(answers.keySet());
     }
 
     /// When the answer came, in virtual time.

@@ -2,6 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.catalog.CatalogDeletions;
+import io.trijet.broker.catalog.ListResponses;
 import io.trijet.broker.catalog.PagedList;
 import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.Attributes;
@@ -14,7 +15,9 @@ import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.TableEncoder;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.Exchange;
@@ -47,17 +50,19 @@ public final class GroupAdministration implements Feature {
     private final CatalogDeletions deletions;
     private final FeatureLevel level;
     private final PagedList<GroupConfig> pages = new PagedList<>();
+    private final ListResponses lists;
     private final Supplier<List<String>> brokers;
 
     public GroupAdministration(
-            NodeConfig config,
+            ShardContext context,
             StateMachine machine,
             StateProposals changes,
             SubscriptionGroups groups,
             CatalogDeletions deletions,
             FeatureLevel level) {
         this.level = level;
-        this.config = config;
+        config = context.config();
+        lists = new ListResponses(context);
         this.machine = machine;
         this.changes = changes;
         this.groups = groups;
@@ -188,11 +193,13 @@ public final class GroupAdministration implements Feature {
     /// The groups from `firstIndex` on, at most a page. `totalGroupNum` says how many there are.
     private void list(CatalogRequest.AllGroupConfigs request, Exchange exchange) {
         var scope = BrokerScope.of(exchange, brokers.get());
-        var now = catalog();
-        var page = pages.page(scope, now, () -> scope.view(now).groups(), request.firstIndex(), request.pageSize());
-        var body = new GroupConfigs(page.entries(), new DataVersion(0, 0, now.groupsVersion()));
-        var fields = Fields.builder().add("totalGroupNum", page.total()).build();
-        exchange.answer(Response.ok(fields, body.encode()));
+        lists.respond(exchange, () -> {
+            var now = catalog();
+            var page = pages.page(scope, now, () -> scope.view(now).groups(), request.firstIndex(), request.pageSize());
+            var body = new GroupConfigs(page.entries(), new DataVersion(0, 0, now.groupsVersion()));
+            var fields = Fields.builder().add("totalGroupNum", page.total()).build();
+            return new ListResponses.Draft(fields, new TableEncoder(body.toJson()));
+        });
     }
 
     private void delete(CatalogRequest.DeleteGroup request, Exchange exchange) {

@@ -65,7 +65,7 @@ final class ClusterFeatures {
                 new NewShards(context, members, node.detector(), routes.leaders(), machine, leadership::isHere),
                 new ReadIndex(context, cluster.catalog(), level, router),
                 deletions,
-                new TopicAdministration(config, machine, state.topics(), state.changes(), deletions, level),
+                new TopicAdministration(context, machine, state.topics(), state.changes(), deletions, level),
                 nameServer(services),
                 new ForeignRegistration(context, machine, routes.foreign()),
                 new UserAdministration(access, cluster.access(), level, state.catalog(), state.changes()),

@@ -160,7 +160,7 @@ final class ConsumerFeatures {
                                 state.changes(),
                                 level,
                                 context.config().settings().protocol())),
-                new GroupAdministration(config, state.machine(), state.changes(), groups, deletions, level),
+                new GroupAdministration(context, state.machine(), state.changes(), groups, deletions, level),
                 new ClientQueries(context.clock(), registry, known, peers));
     }
 

@@ -2,6 +2,7 @@
 package io.trijet.broker.topic;
 
 import io.trijet.broker.catalog.CatalogDeletions;
+import io.trijet.broker.catalog.ListResponses;
 import io.trijet.broker.catalog.PagedList;
 import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.Attributes;
@@ -12,7 +13,9 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
+import io.trijet.protocol.json.TableEncoder;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.Exchange;
@@ -45,15 +48,17 @@ public final class TopicAdministration implements Feature {
     private final CatalogDeletions deletions;
     private final FeatureLevel level;
     private final PagedList<TopicConfig> pages = new PagedList<>();
+    private final ListResponses lists;
 
     public TopicAdministration(
-            NodeConfig config,
+            ShardContext context,
             StateMachine machine,
             BrokerTopics topics,
             StateProposals changes,
             CatalogDeletions deletions,
             FeatureLevel level) {
-        this.config = config;
+        config = context.config();
+        lists = new ListResponses(context);
         this.level = level;
         this.machine = machine;
         this.topics = topics;
@@ -200,9 +205,11 @@ public final class TopicAdministration implements Feature {
 
     private void describeAll(CatalogRequest.AllTopicConfigs request, Exchange exchange) {
         var scope = scope(exchange);
-        var page = pages.page(scope, catalog(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
-        var body = new TopicConfigs(page.entries(), new DataVersion(topics.version(), 0, 0)).encode();
-        var fields = Fields.builder().add("totalTopicNum", page.total()).build();
-        exchange.answer(Response.ok(fields, body));
+        lists.respond(exchange, () -> {
+            var page = pages.page(scope, catalog(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
+            var body = new TopicConfigs(page.entries(), new DataVersion(topics.version(), 0, 0));
+            var fields = Fields.builder().add("totalTopicNum", page.total()).build();
+            return new ListResponses.Draft(fields, new TableEncoder(body.toJson()));
+        });
     }
 }

@@ -31,6 +31,16 @@ final class JsonWriter {
         }
     }
 
+    void writeMember(JsonObject.Member member) {
+        write(member.key());
+        out.append(':');
+        write(member.value());
+    }
+
+    void punctuate(String punctuation) {
+        out.append(punctuation);
+    }
+
     MemorySegment toSegment() {
         return MemorySegment.ofArray(bytes());
     }
@@ -59,9 +69,7 @@ final class JsonWriter {
         for (var member : members) {
             if (!first) out.append(',');
             first = false;
-            write(member.key());
-            out.append(':');
-            write(member.value());
+            writeMember(member);
         }
         out.append('}');
     }
