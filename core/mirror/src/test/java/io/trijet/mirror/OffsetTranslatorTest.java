@@ -4,6 +4,7 @@ package io.trijet.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Tuning;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageQueue;
@@ -85,6 +86,19 @@ final class OffsetTranslatorTest {
         translate(newTopic());
 
         assertThat(destination.committed).isOne();
+    }
+
+    @Test
+    void the_search_for_unlisted_groups_fails_a_round_only_if_a_retry_can_help() {
+        var round = new OffsetTranslator.Round(
+                List.of(newTopic()), new TreeMap<>(), new ConcurrencyLimiter(1), new LeftBehind(parts), true);
+
+        source.groupsQueryCode = ResponseCode.SYSTEM_BUSY;
+        assertThat(new UnlistedGroups(parts).report(round, _ -> true).exceptionNow())
+                .matches(failure -> failure instanceof SiteException known && known.isTransient());
+
+        source.groupsQueryCode = ResponseCode.NO_PERMISSION;
+        assertThat(new UnlistedGroups(parts).report(round, _ -> true)).isCompleted();
     }
 
     @Test

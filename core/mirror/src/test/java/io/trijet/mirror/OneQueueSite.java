@@ -44,6 +44,7 @@ final class OneQueueSite {
     long committed;
     boolean hasTopic = true;
     int topicUpdateCount;
+    int groupsQueryCode = ResponseCode.NO_PERMISSION;
 
     private final Map<Integer, CompletableFuture<Void>> delays = new TreeMap<>();
     private long storedMillis;
@@ -117,6 +118,7 @@ final class OneQueueSite {
                         : notFound();
             case RequestCode.GET_ACCOUNTS ->
                 frame(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, Fields.NONE, Response.NO_BODY);
+            case RequestCode.QUERY_TOPIC_CONSUME_BY_WHO -> frame(groupsQueryCode, Fields.NONE, Response.NO_BODY);
             case RequestCode.PUT_KV_CONFIG -> success(Response.NO_BODY);
             default -> throw new AssertionError(call);
         };
