@@ -64,6 +64,23 @@ final class KeptDeletionTest {
         test.assertKeptFrom(4 * (int) offset);
     }
 
+    /// The truncation forgets a start at the new end of the log, and leaves one below it.
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void messages_that_a_truncated_start_hid_are_kept_if_the_next_leader_serves_them(boolean isForgotten)
+            throws IOException {
+        test.deleteSegments(1);
+        test.fixture.on(() -> {
+            long cut = test.queues.position();
+            test.queues.topicBegins("audit", isForgotten ? cut : 3L * SEGMENT_BYTES, cut);
+            test.queues.fedTo(cut + 64);
+            test.queues.truncateAfter(cut);
+            test.queues.topicBegins("audit", 0, cut);
+        });
+        test.deleteSegments(4);
+        test.assertKeptFrom(0);
+    }
+
     @Test
     void a_file_whose_tables_are_damaged_is_not_deleted_at_startup() throws IOException {
         test.deleteSegments(2);

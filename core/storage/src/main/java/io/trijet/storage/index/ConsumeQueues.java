@@ -149,6 +149,11 @@ public final class ConsumeQueues extends RunIndex {
         older.lookAgain(topic);
     }
 
+    private void recomputeHidden(String topic) throws IOException {
+        forgotten.queuesOf(topic).forEach(ConsumeQueue::showAll);
+        hide(topic, Math.max(keptFrom, servedFrom(topic)));
+    }
+
     private void hide(String topic, long below) throws IOException {
         try {
             for (var queue : forgotten.queuesOf(topic)) {
@@ -173,11 +178,12 @@ public final class ConsumeQueues extends RunIndex {
     }
 
     /// The record at `at` says that the topic begins at `start`: its messages in records below are hidden. With
-    /// `TopicStarts.OF_THE_LOG` it begins where the log does.
+    /// `TopicStarts.OF_THE_LOG` it begins where the log does. A start also ends the hiding by a higher one whose
+    /// record was truncated: hidden messages are not copied out of the log, so the kept ones would have a gap.
     public void topicBegins(String topic, long start, long at) throws IOException {
         if (at < position) return;
         starts.put(topic, start);
-        hide(topic, start);
+        if (start != TopicStarts.OF_THE_LOG) recomputeHidden(topic);
         older.lookAgain(topic);
     }
 
@@ -401,10 +407,7 @@ public final class ConsumeQueues extends RunIndex {
         pending = queues.values().stream().mapToInt(ConsumeQueue::pendingCount).sum();
         ranges.restart(queues.values());
         position = cut;
-        for (var topic : undeleted) {
-            forgotten.queuesOf(topic).forEach(ConsumeQueue::showAll);
-            hide(topic, Math.max(Math.max(keptFrom, deletedAt(topic)), topicStart(topic)));
-        }
+        for (var topic : undeleted) recomputeHidden(topic);
         older.lookAgain(queues.values());
         // Messages that the log no longer has could not be added again.
         if (files.position() < keptFrom) flush();
