@@ -24,8 +24,10 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ final class SimulatedMember {
     private final Function<BrokerNode, JoinRequests.Cluster> cluster;
     private final List<SimulatedConnection> connections = new ArrayList<>();
     private final ReplicaReader replicas = new ReplicaReader(this);
+    private final Map<String, Long> rolledBackEnds = new TreeMap<>();
     private Optional<BrokerNode> broker = Optional.empty();
     private Optional<MessagingService> sessions = Optional.empty();
     private Optional<GracefulStop> leaving = Optional.empty();
@@ -195,6 +198,16 @@ final class SimulatedMember {
             copy.restoreTo(machine.disk());
             return copy;
         });
+    }
+
+    /// Records how much of a shard's log was on the disk that is about to be rolled back.
+    void rollsBackFrom(String shard, long persistedEnd) {
+        rolledBackEnds.put(shard, persistedEnd);
+    }
+
+    /// How much of a shard's log was on its disk before the last rollback, or 0.
+    long rolledBackEnd(String shard) {
+        return rolledBackEnds.getOrDefault(shard, 0L);
     }
 
     /// Sets whether its next process appears to the others as version 0.1.0.

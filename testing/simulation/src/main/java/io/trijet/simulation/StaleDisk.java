@@ -89,6 +89,10 @@ final class StaleDisk {
         if (breaker.isStopped() || isAnyLost) return;
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
         breaker.rolledBack(hasCaughtUp());
+        for (var shard : cluster.shards())
+            SimulatedCluster.shard(member, shard)
+                    .ifPresent(view ->
+                            member.rollsBackFrom(shard, view.replication().persistedEnd()));
         if (member.machine().isUp()) member.machine().kill();
         member.restore(copy);
         down.run();

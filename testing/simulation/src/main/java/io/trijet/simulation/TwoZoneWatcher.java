@@ -74,7 +74,9 @@ final class TwoZoneWatcher {
             if (own.isEmpty() || !own.get().trouble().isEmpty()) return;
             // A forced recovery may have truncated it since.
             if (!own.get().recovery().generation().equals(lead.generation)) return;
-            if (own.get().persistedEnd() >= safeEnd) zones.add(cluster.zones().of(member.id()));
+            // An acknowledgement can arrive after its sender's disk was rolled back.
+            if (Math.max(own.get().persistedEnd(), member.rolledBackEnd(shard)) >= safeEnd)
+                zones.add(cluster.zones().of(member.id()));
         }
         if (zones.size() >= 2) cluster.situations().met(Situation.SAFE_IN_TWO_ZONES);
         else
