@@ -7,7 +7,7 @@ import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.json.TableEncoder;
+import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestMemory;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Requests are served in order, so only one response is built at a time. Owned by the first shard's lane.
 public final class ListResponses {
-    private static final Tunable ROWS_PER_STEP = new Tunable("ListResponses.ROWS_PER_STEP", 2_000, 64);
+    private static final Tunable VALUES_PER_STEP = new Tunable("ListResponses.VALUES_PER_STEP", 20_000, 640);
 
     /// A response whose body is not yet encoded.
-    public record Draft(Fields fields, TableEncoder body) {}
+    public record Draft(Fields fields, StepwiseEncoder body) {}
 
     private record Waiting(Exchange exchange, Supplier<Draft> draft) {}
 
@@ -64,7 +64,7 @@ public final class ListResponses {
     private void encode(Waiting request) {
         var draft = current == null ? request.draft.get() : current;
         current = draft;
-        if (draft.body.writeRows(context.tuned(ROWS_PER_STEP)))
+        if (draft.body.writeValues(context.tuned(VALUES_PER_STEP)))
             request.exchange.answer(Response.ok(draft.fields, draft.body.finish()));
     }
 }

@@ -15,7 +15,7 @@ import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.json.JsonObject;
-import io.trijet.protocol.json.TableEncoder;
+import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
@@ -198,7 +198,7 @@ public final class GroupAdministration implements Feature {
             var page = pages.page(scope, now, () -> scope.view(now).groups(), request.firstIndex(), request.pageSize());
             var body = new GroupConfigs(page.entries(), new DataVersion(0, 0, now.groupsVersion()));
             var fields = Fields.builder().add("totalGroupNum", page.total()).build();
-            return new ListResponses.Draft(fields, new TableEncoder(body.toJson()));
+            return new ListResponses.Draft(fields, new StepwiseEncoder(body.toJson()));
         });
     }
 

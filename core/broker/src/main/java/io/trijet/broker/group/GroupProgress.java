@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import java.util.function.Supplier;
+import io.trijet.protocol.json.StepwiseEncoder;
+import io.trijet.protocol.body.JsonBody;
+import io.trijet.environment.Tunable;
 import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
@@ -33,6 +37,8 @@ import org.slf4j.LoggerFactory;
 /// Owned by the shard's lane; read-only. A follower reports its own state, which may lag behind the leader's.
 public final class GroupProgress implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(GroupProgress.class);
+
+    private static final Tunable VALUES_PER_STEP = new Tunable("GroupProgress.VALUES_PER_STEP", 10_000, 8);
 
     /// Parts of the shard that progress is read from.
     public record Sources(
@@ -104,9 +110,13 @@ public final class GroupProgress implements Feature {
     private void stats(AdminRequest.DescribeConsumeStats request, Exchange exchange) {
         Collection<String> asked = request.topics().isEmpty() ? reader.topicsOf(request.group()) : request.topics();
         if (!memory.open(exchange).growOrReject(reader.heapBytes(asked))) return;
-        Reading read = () -> Response.ok(reader.progress(request.group(), asked).encode());
-        if (isLeading()) offsets.whenLasting(exchange, () -> read(request.group(), read), exchange::answer);
-        else exchange.answer(read(request.group(), read));
+        respondWhenSafe(exchange, () -> read(exchange, request.group(), () -> reader.progress(request.group(), asked)));
+    }
+
+    /// On a leader, the task that `look` returns runs once the offsets that it saw cannot be reverted.
+    private void respondWhenSafe(Exchange exchange, Supplier<Runnable> look) {
+        if (isLeading()) offsets.whenLasting(exchange, look, Runnable::run);
+        else look.get().run();
     }
 
     private void allStats(AdminRequest.DescribeAllConsumeStats request, Exchange exchange) {
@@ -116,10 +126,7 @@ public final class GroupProgress implements Feature {
         if (!reservation.growOrReject((long) Long.BYTES * groups.size())) return;
         Executor later = step -> context.lane().yieldThen(() -> exchange.guard(step));
         new ProgressCollector(reader, reservation, later, groups, topic -> !request.orderedOnly() || isOrdered(topic))
-                .gather(address, found -> {
-                    if (isLeading()) offsets.whenLasting(exchange, () -> found, exchange::answer);
-                    else exchange.answer(found);
-                });
+                .gather(address, found -> respondWhenSafe(exchange, () -> responseWith(exchange, found)), exchange::answer);
     }
 
     private boolean isOrdered(String name) {
@@ -132,9 +139,7 @@ public final class GroupProgress implements Feature {
         if (topic == null)
             exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
         else
-            exchange.answer(read(
-                    request.group(),
-                    () -> Response.ok(reader.times(request.group(), topic).encode())));
+            read(exchange, request.group(), () -> reader.times(request.group(), topic)).run();
     }
 
     private void subscription(AdminRequest.SubscriptionOf request, Exchange exchange) {
@@ -148,15 +153,26 @@ public final class GroupProgress implements Feature {
     }
 
     private interface Reading {
-        Response run() throws IOException;
+        JsonBody run() throws IOException;
     }
 
-    private Response read(String group, Reading reading) {
+    private Runnable responseWith(Exchange exchange, JsonBody body) {
+        return () -> respondInSteps(exchange, new StepwiseEncoder(body.toJson()));
+    }
+
+    /// Encoding 50,000 queues at once can take longer than an election timeout.
+    private void respondInSteps(Exchange exchange, StepwiseEncoder body) {
+        if (body.writeValues(context.tuned(VALUES_PER_STEP))) exchange.answer(Response.ok(body.finish()));
+        else context.lane().yieldThen(() -> exchange.guard(() -> respondInSteps(exchange, body)));
+    }
+
+    /// Reads now, and returns the task that responds.
+    private Runnable read(Exchange exchange, String group, Reading reading) {
         try {
-            return reading.run();
+            return responseWith(exchange, reading.run());
         } catch (IOException e) {
             LOG.error("node={} group={} progress cannot be read: {}", node, group, e.getMessage());
-            return Response.reject(ResponseCode.SYSTEM_ERROR, "progress cannot be read: " + e.getMessage());
+            return () -> exchange.reject(ResponseCode.SYSTEM_ERROR, "progress cannot be read: " + e.getMessage());
         }
     }
 }

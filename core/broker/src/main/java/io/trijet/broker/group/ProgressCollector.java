@@ -44,11 +44,11 @@ final class ProgressCollector {
         left = new ArrayDeque<>(groups);
     }
 
-    /// `whenDone` is not called if the query is rejected for lack of memory.
-    void gather(String brokerAddress, Consumer<Response> whenDone) {
+    /// Neither callback is called if the query is rejected for lack of memory.
+    void gather(String brokerAddress, Consumer<AllConsumeStats> whenDone, Consumer<Response> whenFailed) {
         var group = left.poll();
         if (group == null) {
-            whenDone.accept(Response.ok(new AllConsumeStats(brokerAddress, found).encode()));
+            whenDone.accept(new AllConsumeStats(brokerAddress, found));
             return;
         }
         var topics = reader.topicsOf(group).stream().filter(isWanted).toList();
@@ -56,13 +56,13 @@ final class ProgressCollector {
         try {
             add(group, topics);
         } catch (IOException e) {
-            whenDone.accept(Response.reject(
+            whenFailed.accept(Response.reject(
                     ResponseCode.SYSTEM_ERROR, "progress of group " + group + " cannot be read: " + e.getMessage()));
             return;
         }
-        if (queues <= MAX_QUEUES) later.execute(() -> gather(brokerAddress, whenDone));
+        if (queues <= MAX_QUEUES) later.execute(() -> gather(brokerAddress, whenDone, whenFailed));
         else
-            whenDone.accept(Response.reject(
+            whenFailed.accept(Response.reject(
                     ResponseCode.SYSTEM_ERROR,
                     "the groups consume more than " + MAX_QUEUES
                             + " queues of this broker name: query one group at a time"));

@@ -13,7 +13,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
-import io.trijet.protocol.json.TableEncoder;
+import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
@@ -209,7 +209,7 @@ public final class TopicAdministration implements Feature {
             var page = pages.page(scope, catalog(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
             var body = new TopicConfigs(page.entries(), new DataVersion(topics.version(), 0, 0));
             var fields = Fields.builder().add("totalTopicNum", page.total()).build();
-            return new ListResponses.Draft(fields, new TableEncoder(body.toJson()));
+            return new ListResponses.Draft(fields, new StepwiseEncoder(body.toJson()));
         });
     }
 }

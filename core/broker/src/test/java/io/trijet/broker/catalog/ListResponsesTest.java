@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.catalog;
 
+import io.trijet.protocol.body.ConsumeStats;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
@@ -45,6 +47,28 @@ final class ListResponsesTest {
                 .filteredOn(group -> group.name().startsWith("n-"))
                 .hasSize(COUNT);
         assertThat(response.body().mismatch(all.encode())).isEqualTo(-1);
+    }
+
+    @Test
+    void other_requests_are_served_while_the_progress_in_many_queues_is_encoded() {
+        var names = IntStream.range(0, 10).mapToObj(i -> "wide-" + i).toList();
+        var json = names.stream()
+                .map(name -> "{\"topicName\":\"" + name + "\",\"readQueueNums\":1000,\"writeQueueNums\":1000}")
+                .collect(Collectors.joining(",", "{\"topicConfigList\":[", "]}"));
+        world.ask(world.leader(), world.connect(), RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, Fields.NONE, ConsumerWorld.bytes(json));
+        var line = world.connect();
+
+        int wide = world.post(world.leader(), line, RequestCode.GET_CONSUME_STATS, progressIn(names));
+        int narrow = world.post(world.leader(), line, RequestCode.GET_CONSUME_STATS, progressIn(names.subList(0, 1)));
+        world.world.runFor(ConsumerWorld.SECOND);
+
+        assertThat(line.answered()).containsExactly(narrow, wide);
+        var response = ConsumerWorld.answer(line, wide).orElseThrow();
+        assertThat(ConsumeStats.fromJson(Json.read(response.body())).queues()).hasSize(10_000);
+    }
+
+    private static Fields progressIn(List<String> topics) {
+        return Fields.builder().add("consumerGroup", "billing").add("topicList", String.join(";", topics)).build();
     }
 
     private Frame listTwiceBesideAQuery(int code) {

@@ -31,7 +31,7 @@ final class JsonWriter {
         }
     }
 
-    void writeMember(JsonObject.Member member) {
+    private void writeMember(JsonObject.Member member) {
         write(member.key());
         out.append(':');
         write(member.value());

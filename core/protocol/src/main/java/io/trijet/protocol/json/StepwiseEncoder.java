@@ -1,0 +1,69 @@
+package io.trijet.protocol.json;
+
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
+import java.util.function.IntConsumer;
+
+/// Encodes a large JSON value in steps. The result equals `Json.writeBytes`.
+public final class StepwiseEncoder {
+    /// An object or array that is begun and not yet closed.
+    private static final class Container {
+        private final int size;
+        private final IntConsumer beginElement;
+        private final String closing;
+        private int next;
+
+        Container(int size, IntConsumer beginElement, String closing) {
+            this.size = size;
+            this.beginElement = beginElement;
+            this.closing = closing;
+        }
+    }
+
+    private final JsonWriter writer = new JsonWriter();
+    private final ArrayDeque<Container> open = new ArrayDeque<>();
+
+    public StepwiseEncoder(JsonValue body) {
+        begin(body);
+    }
+
+    /// Writes at most so many members and elements, at any depth. Returns true once everything is written.
+    public boolean writeValues(int maxCount) {
+        int count = 0;
+        while (!open.isEmpty()) {
+            var innermost = open.getLast();
+            if (innermost.next == innermost.size) {
+                writer.punctuate(open.removeLast().closing);
+                continue;
+            }
+            if (count++ == maxCount) return false;
+            if (innermost.next > 0) writer.punctuate(",");
+            innermost.beginElement.accept(innermost.next++);
+        }
+        return true;
+    }
+
+    /// Call it once everything is written.
+    public MemorySegment finish() {
+        assert open.isEmpty() : open.size() + " objects or arrays are incomplete";
+        return writer.toSegment();
+    }
+
+    private void begin(JsonValue value) {
+        if (value instanceof JsonObject(var members)) {
+            writer.punctuate("{");
+            open.add(new Container(members.size(), i -> beginMember(members.get(i)), "}"));
+        } else if (value instanceof JsonValue.Array(var elements)) {
+            writer.punctuate("[");
+            open.add(new Container(elements.size(), i -> begin(elements.get(i)), "]"));
+        } else {
+            writer.write(value);
+        }
+    }
+
+    private void beginMember(JsonObject.Member member) {
+        writer.write(member.key());
+        writer.punctuate(":");
+        begin(member.value());
+    }
+}
