@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import java.util.function.Supplier;
-import io.trijet.protocol.json.StepwiseEncoder;
-import io.trijet.protocol.body.JsonBody;
-import io.trijet.environment.Tunable;
 import io.trijet.broker.feature.Feature;
+import io.trijet.environment.Tunable;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupSubscription;
+import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.NameList;
+import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,7 +126,10 @@ public final class GroupProgress implements Feature {
         if (!reservation.growOrReject((long) Long.BYTES * groups.size())) return;
         Executor later = step -> context.lane().yieldThen(() -> exchange.guard(step));
         new ProgressCollector(reader, reservation, later, groups, topic -> !request.orderedOnly() || isOrdered(topic))
-                .gather(address, found -> respondWhenSafe(exchange, () -> responseWith(exchange, found)), exchange::answer);
+                .gather(
+                        address,
+                        found -> respondWhenSafe(exchange, () -> responseWith(exchange, found)),
+                        exchange::answer);
     }
 
     private boolean isOrdered(String name) {
@@ -139,7 +142,8 @@ public final class GroupProgress implements Feature {
         if (topic == null)
             exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
         else
-            read(exchange, request.group(), () -> reader.times(request.group(), topic)).run();
+            read(exchange, request.group(), () -> reader.times(request.group(), topic))
+                    .run();
     }
 
     private void subscription(AdminRequest.SubscriptionOf request, Exchange exchange) {

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.catalog;
 
-import io.trijet.protocol.body.ConsumeStats;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.json.Json;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,12 @@ final class ListResponsesTest {
         var json = names.stream()
                 .map(name -> "{\"topicName\":\"" + name + "\",\"readQueueNums\":1000,\"writeQueueNums\":1000}")
                 .collect(Collectors.joining(",", "{\"topicConfigList\":[", "]}"));
-        world.ask(world.leader(), world.connect(), RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, Fields.NONE, ConsumerWorld.bytes(json));
+        world.ask(
+                world.leader(),
+                world.connect(),
+                RequestCode.UPDATE_AND_CREATE_TOPIC_LIST,
+                Fields.NONE,
+                ConsumerWorld.bytes(json));
         var line = world.connect();
 
         int wide = world.post(world.leader(), line, RequestCode.GET_CONSUME_STATS, progressIn(names));
@@ -68,7 +73,10 @@ final class ListResponsesTest {
     }
 
     private static Fields progressIn(List<String> topics) {
-        return Fields.builder().add("consumerGroup", "billing").add("topicList", String.join(";", topics)).build();
+        return Fields.builder()
+                .add("consumerGroup", "billing")
+                .add("topicList", String.join(";", topics))
+                .build();
     }
 
     private Frame listTwiceBesideAQuery(int code) {

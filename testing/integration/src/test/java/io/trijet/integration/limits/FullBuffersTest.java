@@ -38,6 +38,10 @@ final class FullBuffersTest {
         var setup = TestCluster.raft().with("loops", loops).startedBy(Programs.node(DefaultCluster.OPTIMIZING));
         try (var cluster = DefaultCluster.start(tls.permittedIn(setup));
                 var node = new LoadedNode(cluster)) {
+            // The JVM compiles the cipher after thousands of records. Until then, three nodes on two processors can
+            // need
+            // longer than an election timeout for 1 MiB (decision 54).
+            node.fill(node.topic(), 2_500, 20_000);
             var copied = node.fill(node.topic(), 32, LoadedNode.COPIED_BYTES);
             var large = node.fill(node.topic(), 70, MIB);
             var late = node.topic();
