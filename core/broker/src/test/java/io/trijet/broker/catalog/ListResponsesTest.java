@@ -4,9 +4,11 @@ package io.trijet.broker.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.TopicConfigs;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Long lists do not hold up the lane, and arrive whole.
 final class ListResponsesTest {
@@ -70,6 +74,71 @@ final class ListResponsesTest {
         assertThat(line.answered()).containsExactly(narrow, wide);
         var response = ConsumerWorld.answer(line, wide).orElseThrow();
         assertThat(ConsumeStats.fromJson(Json.read(response.body())).queues()).hasSize(10_000);
+    }
+
+    @Test
+    void a_list_that_has_no_memory_to_wait_in_is_rejected_as_busy() {
+        create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
+        var budget = world.leader().machine.environment().memory();
+        var others = budget.open(MemoryShare.REQUESTS);
+        others.set(budget.limitBytes(MemoryShare.REQUESTS));
+        var line = world.connect();
+
+        int first = world.post(world.leader(), line, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        int second = world.post(world.leader(), line, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        world.world.runFor(ConsumerWorld.SECOND);
+
+        assertThat(line.answer(first).orElseThrow().code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(line.answer(second).orElseThrow().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isEqualTo(others.heldBytes());
+    }
+
+    @Test
+    void the_lists_of_a_closed_connection_release_their_memory_and_their_turn() {
+        create(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", "topicName");
+        var leader = world.leader();
+        var budget = leader.machine.environment().memory();
+        var line = world.connect();
+
+        for (int i = 0; i < 2; i++) world.post(leader, line, RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+        leader.lane().post(() -> {
+            assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isPositive();
+            line.close("the tool timed out");
+        });
+        var next = world.ask(leader, world.connect(), RequestCode.GET_ALL_TOPIC_CONFIG, Fields.NONE);
+
+        assertThat(next.code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            ints = {
+                RequestCode.GET_CONSUME_STATS,
+                RequestCode.GET_BROKER_CONSUME_STATS,
+                RequestCode.QUERY_CONSUME_TIME_SPAN
+            })
+    void progress_that_cannot_be_read_is_an_error(int code) {
+        world.createTopic("orders", 1);
+        world.send("orders", 0, "the last consumed message");
+        var leader = world.leader();
+        var fields = Fields.builder()
+                .add("consumerGroup", "billing")
+                .add("group", "billing")
+                .add("topic", "orders")
+                .add("queueId", 0)
+                .add("commitOffset", 1)
+                .build();
+        world.ask(leader, world.connect(), RequestCode.UPDATE_CONSUMER_OFFSET, fields);
+        world.settle();
+        assertThat(leader.rot("the last consumed message")).isTrue();
+
+        var response = world.ask(leader, world.connect(), code, fields);
+
+        assertThat(response.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        assertThat(response.remark()).startsWith("progress").contains("cannot be read");
+        assertThat(leader.machine.environment().memory().usedBytes(MemoryShare.REQUESTS))
+                .isZero();
     }
 
     private static Fields progressIn(List<String> topics) {
