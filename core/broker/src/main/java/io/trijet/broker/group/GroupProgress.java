@@ -141,7 +141,7 @@ public final class GroupProgress implements Feature {
         var topic = sources.topics.find(request.topic());
         if (topic == null)
             exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic " + request.topic() + " does not exist");
-        else
+        else if (memory.open(exchange).growOrReject(reader.heapBytes(topic.name(), topic.writeQueues())))
             read(exchange, request.group(), () -> reader.times(request.group(), topic))
                     .run();
     }

@@ -70,11 +70,16 @@ final class ProgressReader {
         long bytes = 0;
         for (var name : names) {
             var topic = sources.topics().find(name);
-            long jsonBytes =
-                    (long) QUEUE_JSON_BYTES + name.length() + context.name().length();
-            if (topic != null) bytes += TOPIC_BYTES + topic.readQueues() * (QUEUE_BYTES + 2 * jsonBytes);
+            if (topic != null) bytes += heapBytes(name, topic.readQueues());
         }
         return bytes;
+    }
+
+    /// The same for one topic. `times` takes about as much.
+    long heapBytes(String topic, int queueCount) {
+        long jsonBytes =
+                (long) QUEUE_JSON_BYTES + topic.length() + context.name().length();
+        return TOPIC_BYTES + queueCount * (QUEUE_BYTES + 2 * jsonBytes);
     }
 
     private @Nullable TopicConfig counted(String group, String name) {

@@ -13,6 +13,7 @@ import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.json.Json;
+import io.trijet.shard.config.Limit;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -139,6 +140,27 @@ final class ListResponsesTest {
         assertThat(response.remark()).startsWith("progress").contains("cannot be read");
         assertThat(leader.machine.environment().memory().usedBytes(MemoryShare.REQUESTS))
                 .isZero();
+    }
+
+    @Test
+    void consume_times_are_counted_in_the_budget_while_they_are_encoded() {
+        var wide = ConsumerWorld.single(limits -> limits.with(Limit.MAX_QUEUES_PER_TOPIC, COUNT));
+        wide.createTopic("orders", COUNT);
+        var leader = wide.leader();
+        var budget = leader.machine.environment().memory();
+        var line = wide.connect();
+        var fields =
+                Fields.builder().add("group", "billing").add("topic", "orders").build();
+
+        int query = wide.post(leader, line, RequestCode.QUERY_CONSUME_TIME_SPAN, fields);
+        leader.lane().post(() -> {
+            assertThat(line.answered()).isEmpty();
+            assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isGreaterThan(1 << 20);
+        });
+        wide.settle();
+
+        assertThat(line.answer(query).orElseThrow().code()).isEqualTo(ResponseCode.SUCCESS);
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
     private static Fields progressIn(List<String> topics) {
