@@ -81,6 +81,26 @@ final class KeptDeletionTest {
         test.assertKeptFrom(0);
     }
 
+    /// A replica that catches up indexes two log starts, and so forgets the deletion, before it deletes a segment.
+    @Test
+    void a_repeated_start_does_not_show_the_messages_of_a_deleted_topic() throws IOException {
+        long deletion = test.queues.position();
+        test.fixture.on(() -> {
+            test.queues.topicBegins("audit", TopicStarts.OF_THE_LOG, deletion);
+            test.queues.topicDeleted("audit", deletion);
+            test.queues.topicBegins("audit", 0, deletion);
+        });
+        test.write(240);
+        int segments = (int) (deletion / SEGMENT_BYTES) + 2;
+        test.fixture.on(() -> {
+            test.queues.logBegins((segments - 1L) * SEGMENT_BYTES, test.queues.position());
+            test.queues.logBegins((long) segments * SEGMENT_BYTES, test.queues.position());
+            test.queues.topicBegins("audit", 0, test.queues.position());
+        });
+        test.deleteSegments(segments);
+        test.assertKeptFrom(140);
+    }
+
     @Test
     void a_file_whose_tables_are_damaged_is_not_deleted_at_startup() throws IOException {
         test.deleteSegments(2);

@@ -182,8 +182,12 @@ public final class ConsumeQueues extends RunIndex {
     /// record was truncated: hidden messages are not copied out of the log, so the kept ones would have a gap.
     public void topicBegins(String topic, long start, long at) throws IOException {
         if (at < position) return;
+        long before = topicStart(topic);
         starts.put(topic, start);
-        if (start != TopicStarts.OF_THE_LOG) recomputeHidden(topic);
+        // A repeated start must show nothing: it may lie below a deletion that is no longer remembered.
+        boolean mayShow = start != TopicStarts.OF_THE_LOG && (before == TopicStarts.OF_THE_LOG || start < before);
+        if (mayShow) recomputeHidden(topic);
+        else hide(topic, start);
         older.lookAgain(topic);
     }
 
