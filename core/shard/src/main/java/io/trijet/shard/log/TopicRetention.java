@@ -140,7 +140,7 @@ public final class TopicRetention {
         long before = logStart();
         var found = new TreeMap<String, Long>();
         for (var topic : retentions.keySet())
-            if (isKeptLonger(topic) && start(topic) == TopicStarts.OF_THE_LOG) found.put(topic, before);
+            if (isKeptLonger(topic) && start(topic) == TopicStarts.OF_THE_LOG) found.put(topic, begin(topic));
         var known = new TreeMap<>(sources.queues.topicStarts());
         known.putAll(logged);
         known.forEach((topic, start) -> {
@@ -296,7 +296,7 @@ public final class TopicRetention {
         long keepMillis = retentions.getOrDefault(
                 topic, Math.max(longestMillis, cluster.limits().keep().toMillis()));
         if (isKeptLonger(topic) && start(topic) == TopicStarts.OF_THE_LOG) {
-            found.put(topic, logStart());
+            found.put(topic, begin(topic));
             return;
         }
         try {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.protocol.Attributes;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.state.StateChange;
+import io.trijet.storage.index.TopicStarts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which messages `TopicRetention` lets expire, beside a log that is kept for two hours.
 final class TopicExpiryTest {
@@ -124,6 +126,26 @@ final class TopicExpiryTest {
         shard.on(() -> queues.topicBegins("audit", queues.logStart(), queues.position()));
         replaceLog();
         shard.on(() -> assertThat(queues.topicStarts()).containsKey("audit"));
+    }
+
+    /// The deletion is forgotten after two log starts. Only the start then hides the old messages after a restart.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_recreated_topic_starts_at_its_deletion(boolean isLogDeletedFirst) {
+        var queues = shard.indexes.queues();
+        shard.retainHours("audit", 720);
+        shard.send("audit", 7);
+        long deletion = queues.position();
+
+        shard.on(() -> {
+            queues.topicBegins("audit", TopicStarts.OF_THE_LOG, deletion);
+            queues.topicDeleted("audit", deletion);
+            if (isLogDeletedFirst)
+                assertThat(shard.topics.logBegins(ShardFixture.SEGMENT_BYTES)).isTrue();
+        });
+        shard.runSeconds(3);
+
+        assertThat(queues.topicStart("audit")).isEqualTo(deletion);
     }
 
     @Test
