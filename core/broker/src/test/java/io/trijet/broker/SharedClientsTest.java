@@ -115,6 +115,24 @@ class SharedClientsTest {
         assertThat(members(0)).containsExactly("c1");
     }
 
+    /// The official client would otherwise stay without queues until its next rebalance, 20 seconds later.
+    @Test
+    void a_consumer_that_got_a_stale_list_is_notified_when_it_registers_on_that_node() {
+        var resident = consumer(0, "c0");
+        cluster.network.cutOneWay(new NodeId("n1"), new NodeId("n0"));
+        consumer(1, "c1");
+        assertThat(members(0)).containsExactly("c0");
+        cluster.network.healAll();
+        cluster.pass(Duration.ofSeconds(3));
+        resident.pushes.clear();
+
+        var newcomer = consumer(0, "c1");
+        cluster.pass(Duration.ofMillis(100));
+
+        assertThat(newcomer.pushes).extracting(Frame::code).containsExactly(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED);
+        assertThat(resident.pushes).isEmpty();
+    }
+
     @Test
     void a_network_that_loses_repeats_and_reorders_delays_the_news_and_no_more() {
         cluster.network.quality(

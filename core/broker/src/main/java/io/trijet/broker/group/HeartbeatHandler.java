@@ -58,6 +58,10 @@ public final class HeartbeatHandler implements Feature {
     private final ShardContext context;
     private final Set<Connection> watched = new HashSet<>();
     private final Set<String> changed = new TreeSet<>();
+
+    /// Connections that joined one of the `changed` groups in this pass.
+    private final Set<Connection> newcomers = new HashSet<>();
+
     private Lane.@Nullable Timer scan;
 
     public HeartbeatHandler(
@@ -119,7 +123,7 @@ public final class HeartbeatHandler implements Feature {
 
     private void register(Heartbeat heartbeat, Client said, Exchange exchange) {
         var client = context.config().settings().creation().groups() ? said : withoutUnknownGroups(said);
-        boolean isNew = registry.client(exchange.connection()) == null;
+        var before = registry.client(exchange.connection());
         long now = context.clock().nanos();
         switch (registry.heartbeat(exchange.connection(), client, heartbeat.withoutSubscriptions(), now)) {
             case Registration.TooMany(var why) -> {
@@ -128,7 +132,9 @@ public final class HeartbeatHandler implements Feature {
                 exchange.reject(ResponseCode.SYSTEM_BUSY, why);
             }
             case Registration.Registered(var groupsChanged, boolean complete) -> {
-                if (isNew) watch(exchange.connection());
+                if (before == null) watch(exchange.connection());
+                Set<String> earlierGroups = before == null ? Set.of() : before.memberships().keySet();
+                if (!earlierGroups.containsAll(groupsChanged)) newcomers.add(exchange.connection());
                 report(groupsChanged);
                 boolean asksAgain = heartbeat.fingerprint() == 0 || !complete;
                 creator.createMissing(
@@ -221,14 +227,19 @@ public final class HeartbeatHandler implements Feature {
 
     /// Notifies every member, including the new one: each then asks for the list of members and rebalances the
     /// queues.
+    ///
+    /// If another node has reported the new member first, only that member is notified: it may have got a list from
+    /// this node before the report arrived.
     private void notifyMembers() {
         var toReport = List.copyOf(changed);
         changed.clear();
+        var joined = Set.copyOf(newcomers);
+        newcomers.clear();
         for (var group : toReport) {
-            // A client that is registered here and elsewhere is news once.
-            if (!memberships.show(group, known)) continue;
+            boolean isNews = memberships.show(group, known);
             if (!groups.config(group).notifiesChanges()) continue;
-            for (var member : pushes.permitted(registry.consumersOf(group), PushPermissions.toJoin(group))) {
+            var recipients = registry.consumersOf(group).stream().filter(connection -> isNews || joined.contains(connection)).toList();
+            for (var member : pushes.permitted(recipients, PushPermissions.toJoin(group))) {
                 if (sharesQueues(member.connection(), group)) pushes.report(member, Push.consumerIdsChanged(group));
             }
         }
