@@ -133,7 +133,8 @@ public final class HeartbeatHandler implements Feature {
             }
             case Registration.Registered(var groupsChanged, boolean complete) -> {
                 if (before == null) watch(exchange.connection());
-                Set<String> earlierGroups = before == null ? Set.of() : before.memberships().keySet();
+                Set<String> earlierGroups =
+                        before == null ? Set.of() : before.memberships().keySet();
                 if (!earlierGroups.containsAll(groupsChanged)) newcomers.add(exchange.connection());
                 report(groupsChanged);
                 boolean asksAgain = heartbeat.fingerprint() == 0 || !complete;
@@ -238,7 +239,9 @@ public final class HeartbeatHandler implements Feature {
         for (var group : toReport) {
             boolean isNews = memberships.show(group, known);
             if (!groups.config(group).notifiesChanges()) continue;
-            var recipients = registry.consumersOf(group).stream().filter(connection -> isNews || joined.contains(connection)).toList();
+            var recipients = registry.consumersOf(group).stream()
+                    .filter(connection -> isNews || joined.contains(connection))
+                    .toList();
             for (var member : pushes.permitted(recipients, PushPermissions.toJoin(group))) {
                 if (sharesQueues(member.connection(), group)) pushes.report(member, Push.consumerIdsChanged(group));
             }
