@@ -27,7 +27,18 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
             throw new Failure(
                     ExitCode.UNREACHABLE, "the client failed to start: " + e.getMessage(), "check --namesrv", e);
         }
+        loadClasses(producer);
         return new OfficialLoad(producer, isAsync);
+    }
+
+    /// The client's first request loads its network and JSON classes. On a busy machine that can take the whole timeout
+    /// of the first sends.
+    private static void loadClasses(DefaultMQProducer producer) {
+        try {
+            producer.fetchPublishMessageQueues(producer.getCreateTopicKey());
+        } catch (MQClientException _) {
+            // That topic need not exist, and the sends report any other failure.
+        }
     }
 
     @Override
