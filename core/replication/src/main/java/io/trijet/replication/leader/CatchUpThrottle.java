@@ -10,6 +10,7 @@ import java.time.Duration;
 /// replica would never catch up.
 final class CatchUpThrottle {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final long SHORTEST_LOOK = Duration.ofMillis(100).toNanos();
     private static final long LONGEST_LOOK = Duration.ofMinutes(1).toNanos();
     /// Offset commits alone can write this much, and a catch-up does not disturb them.
     private static final long QUIET_PER_SECOND = 16 * 1024;
@@ -18,6 +19,7 @@ final class CatchUpThrottle {
     private long lookedNanos;
     private long lookedEnd;
     private long newPerSecond = QUIET_PER_SECOND;
+    private boolean hasWholeSecond;
     private long restsUntil;
 
     /// `bytesPerSecond` 0: as fast as it can. The log ends at `end`.
@@ -32,11 +34,19 @@ final class CatchUpThrottle {
     boolean rests(long nowNanos, long end) {
         long passed = Math.min(nowNanos - lookedNanos, LONGEST_LOOK);
         if (passed >= SECOND) {
-            newPerSecond = (end - lookedEnd) * 1_000 / (passed / 1_000_000);
+            newPerSecond = writeRate(end, passed);
             lookedNanos = nowNanos;
             lookedEnd = end;
+            hasWholeSecond = true;
+        } else if (!hasWholeSecond && passed >= SHORTEST_LOOK) {
+            // Retention could overtake the replica in its first second, and each new start gets a new throttle.
+            newPerSecond = Math.max(QUIET_PER_SECOND, writeRate(end, passed));
         }
         return nowNanos < restsUntil;
+    }
+
+    private long writeRate(long end, long passedNanos) {
+        return (end - lookedEnd) * 1_000 / (passedNanos / 1_000_000);
     }
 
     void sent(long bytes, long nowNanos) {

@@ -42,4 +42,15 @@ final class CatchUpThrottleTest {
     void without_new_messages_it_takes_what_it_can() {
         assertThat(speed(32 * MIB, 2_000) / MIB).isGreaterThan(900);
     }
+
+    @Test
+    void the_rate_follows_the_writes_within_the_first_second() {
+        long tenth = 100_000_000;
+        var fresh = new CatchUpThrottle(100_000, 0, 0);
+
+        assertThat(fresh.rests(tenth, 50_000)).isFalse();
+        fresh.sent(100_000, tenth);
+
+        assertThat(fresh.restsUntil()).isEqualTo(2 * tenth);
+    }
 }
