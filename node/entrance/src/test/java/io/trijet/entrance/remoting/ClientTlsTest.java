@@ -19,6 +19,7 @@ import io.trijet.runtime.tls.TlsMode;
 import io.trijet.runtime.tls.TlsSettings;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +73,9 @@ final class ClientTlsTest {
 
     private static void echo(MemorySegment frame, Connection from) {
         from.push(frame);
-        from.push(MemorySegment.ofArray(new byte[0]), List.of(frame), () -> {});
+        // The frame is valid only during this call; a borrowed body is read later.
+        var body = Arena.global().allocate(frame.byteSize()).copyFrom(frame);
+        from.push(MemorySegment.ofArray(new byte[0]), List.of(body), () -> {});
     }
 
     private Socket plain(int port) throws IOException {
@@ -95,12 +99,14 @@ final class ClientTlsTest {
 
     /// Sends a frame and reads it twice: copied, and as the borrowed bytes of a pull's answer.
     private static void requireEcho(Socket socket, int bytes) throws IOException {
-        var frame = ByteBuffer.allocate(4 + bytes).putInt(bytes).array();
+        var body = new byte[bytes];
+        new Random(bytes).nextBytes(body);
+        var frame = ByteBuffer.allocate(4 + bytes).putInt(bytes).put(body).array();
         socket.getOutputStream().write(frame);
         var input = new DataInputStream(socket.getInputStream());
         for (int i = 0; i < 2; i++) {
             assertThat(input.readInt()).isEqualTo(bytes);
-            assertThat(input.readNBytes(bytes)).hasSize(bytes);
+            assertThat(input.readNBytes(bytes)).isEqualTo(body);
         }
     }
 
