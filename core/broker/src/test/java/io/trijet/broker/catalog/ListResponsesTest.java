@@ -163,6 +163,33 @@ final class ListResponsesTest {
         assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isZero();
     }
 
+    @Test
+    void consume_times_that_exceed_the_budget_are_rejected_as_busy() {
+        var wide = ConsumerWorld.single(limits -> limits.with(Limit.MAX_QUEUES_PER_TOPIC, COUNT));
+        wide.createTopic("orders", COUNT);
+        var leader = wide.leader();
+        var budget = leader.machine.environment().memory();
+        var others = budget.open(MemoryShare.REQUESTS);
+        others.set(budget.limitBytes(MemoryShare.REQUESTS));
+        var line = wide.connect();
+        var fields = Fields.of("group", "billing", "topic", "orders");
+
+        // Each takes about 2 MiB, and queries for progress may hold 16 MiB even if the share is full.
+        var queries = IntStream.range(0, 10)
+                .mapToObj(_ -> wide.post(leader, line, RequestCode.QUERY_CONSUME_TIME_SPAN, fields))
+                .toList();
+        wide.settle();
+
+        assertThat(queries)
+                .map(query -> line.answer(query).orElseThrow().code())
+                .startsWith(ResponseCode.SUCCESS)
+                .endsWith(ResponseCode.SYSTEM_BUSY);
+        assertThat(budget.rejectionCount(MemoryShare.REQUESTS)).isPositive();
+        assertThat(budget.usedBytes(MemoryShare.REQUESTS)).isEqualTo(others.heldBytes());
+        var retried = wide.ask(leader, line, RequestCode.QUERY_CONSUME_TIME_SPAN, fields);
+        assertThat(retried.code()).isEqualTo(ResponseCode.SUCCESS);
+    }
+
     private static Fields progressIn(List<String> topics) {
         return Fields.builder()
                 .add("consumerGroup", "billing")
