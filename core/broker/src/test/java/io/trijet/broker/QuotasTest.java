@@ -21,6 +21,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.world.LinkQuality;
+import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -250,6 +251,31 @@ final class QuotasTest {
             got.add((world.world.nanos() - began) / SECOND);
         }
         assertThat(got).containsExactly(0L, 0L, 1L);
+    }
+
+    /// Official clients send no body with a pop. The follower reads it when it forwards the request.
+    @Test
+    void a_pop_that_was_held_back_does_not_read_its_freed_frame() {
+        for (int i = 0; i < 3; i++) world.send(TOPIC, 0, "m" + i);
+        var follower = world.node(world.leader() == world.node(0) ? 1 : 0);
+        var consumer = world.connect();
+        world.heartbeat(follower, consumer, "c1", "g", TOPIC, "*");
+        set("client:c1", Map.of(QuotaKind.MESSAGES_OUT.key(), "2/s"));
+        world.ask(follower, consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", TOPIC, 0, 0));
+        var pop = Fields.builder()
+                .addAll(Fields.of("consumerGroup", "g", "topic", TOPIC, "queueId", "0", "maxMsgNums", "1"))
+                .addAll(Fields.of("invisibleTime", "60000", "pollTime", "0", "initMode", "0"))
+                .build();
+        int held;
+        try (var socketBuffer = Arena.ofConfined()) {
+            held = world.post(follower, consumer, RequestCode.POP_MESSAGE, pop, socketBuffer.allocate(100));
+            world.world.runFor(100 * MILLI);
+        }
+        assertThat(consumer.answer(held)).isEmpty();
+
+        world.world.runFor(2 * SECOND);
+
+        assertThat(consumer.answer(held).map(Frame::code)).hasValue(ResponseCode.SUCCESS);
     }
 
     @Test

@@ -98,15 +98,24 @@ public final class Quotas {
         return table.isEmpty();
     }
 
-    /// Passes a request to `onward` during this call, or to `later` on the lane, or rejects it.
+    /// Passes a request to `onward` during this call, or to `later` on the lane, or rejects it. A pull or pop may
+    /// outlive its frame, so its body, normally empty, is copied.
     public void admit(
             ArrivedRequest request, int shard, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
         switch (request.content()) {
             case Request.Send send -> send(send, new Asked(request, send.topic(), null, shard), onward);
             case Request.Pull pull ->
-                pull(new Asked(request, pull.topic(), pull.group(), shard), pulls.deadlineNanos(pull), onward, later);
+                pull(
+                        new Asked(request.own(), pull.topic(), pull.group(), shard),
+                        pulls.deadlineNanos(pull),
+                        onward,
+                        later);
             case Request.Pop pop ->
-                pull(new Asked(request, pop.topic(), pop.group(), shard), pulls.deadlineNanos(pop), onward, later);
+                pull(
+                        new Asked(request.own(), pop.topic(), pop.group(), shard),
+                        pulls.deadlineNanos(pop),
+                        onward,
+                        later);
             default -> onward.accept(request);
         }
     }
