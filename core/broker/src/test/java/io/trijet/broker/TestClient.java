@@ -167,7 +167,11 @@ final class TestClient implements SimulatedConnection.Client {
 
     private void serve(SimulatedConnection from, MemorySegment bytes) {
         atServer.writeBytes(bytes.toArray(ValueLayout.JAVA_BYTE));
-        atServer = frames(atServer, frame -> broker.handle(frame, from, shard));
+        atServer = frames(atServer, frame -> {
+            broker.handle(frame, from, shard);
+            // The real transport reuses its buffer. Only the body is a view of it.
+            frame.body().fill((byte) 0xDB);
+        });
     }
 
     @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.broker.BrokerNode;
+import io.trijet.environment.Connection;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
@@ -17,7 +19,14 @@ final class FrameStream {
 
     private byte[] gathered = new byte[0];
 
-    /// Passes every complete frame to `each`; its bytes are valid during the call.
+    /// Passes a frame to the broker and then overwrites its body, because the real transport reuses its buffer. The
+    /// rest of a frame is a copy.
+    static void lend(Frame frame, Connection from, BrokerNode broker) {
+        broker.handle(frame, from);
+        frame.body().fill((byte) 0xDB);
+    }
+
+    /// Passes every complete frame to `each`, with bytes of its own.
     void add(MemorySegment piece, Consumer<Frame> each) throws MalformedFrameException {
         int before = gathered.length;
         gathered = Arrays.copyOf(gathered, before + Math.toIntExact(piece.byteSize()));

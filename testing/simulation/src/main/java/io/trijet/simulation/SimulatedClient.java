@@ -225,7 +225,8 @@ final class SimulatedClient {
         @Override
         public void received(SimulatedConnection from, MemorySegment bytes) {
             try {
-                incoming.add(bytes, frame -> member.broker().ifPresent(broker -> broker.handle(frame, from)));
+                incoming.add(
+                        bytes, frame -> member.broker().ifPresent(broker -> FrameStream.lend(frame, from, broker)));
             } catch (MalformedFrameException e) {
                 from.close(String.valueOf(e.getMessage()));
             }

@@ -52,7 +52,7 @@ final class WindowedConnection implements Connection, SendBacklog.Source {
     private void read() {
         while (!unread.isEmpty() && window.isOpen()) {
             if (socket.isClosedAtServer()) return;
-            member.broker().orElseThrow().handle(unread.remove(), this);
+            FrameStream.lend(unread.remove(), this, member.broker().orElseThrow());
         }
         isPaused = !unread.isEmpty();
         if (isPaused) {
