@@ -120,7 +120,9 @@ public record ArrivedRequest(
 
     /// The same with bytes of its own, to keep it.
     public ArrivedRequest own() {
-        return body.byteSize() == 0 || submission != null ? this : withBody(HeapBytes.copyOf(body));
+        if (submission != null) return this;
+        // Even an empty view throws when it is copied after its buffer was freed.
+        return withBody(body.byteSize() == 0 ? Response.NO_BODY : HeapBytes.copyOf(body));
     }
 
     public ArrivedRequest withBody(MemorySegment other) {
