@@ -9,6 +9,7 @@ import io.trijet.broker.node.ShardOpener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationView;
 import io.trijet.session.MessagingService;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
@@ -49,7 +50,7 @@ final class SimulatedMember {
     private final Function<BrokerNode, JoinRequests.Cluster> cluster;
     private final List<SimulatedConnection> connections = new ArrayList<>();
     private final ReplicaReader replicas = new ReplicaReader(this);
-    private final Map<String, Long> rolledBackEnds = new TreeMap<>();
+    private final Map<String, ReplicationView> beforeRollback = new TreeMap<>();
     private Optional<BrokerNode> broker = Optional.empty();
     private Optional<MessagingService> sessions = Optional.empty();
     private Optional<GracefulStop> leaving = Optional.empty();
@@ -200,14 +201,15 @@ final class SimulatedMember {
         });
     }
 
-    /// Records how much of a shard's log was on the disk that is about to be rolled back.
-    void rollsBackFrom(String shard, long persistedEnd) {
-        rolledBackEnds.put(shard, persistedEnd);
+    /// Records the state of a replica whose disk is about to be rolled back.
+    void rollsBackFrom(ReplicationView replica) {
+        beforeRollback.put(replica.shard(), replica);
     }
 
-    /// How much of a shard's log was on its disk before the last rollback, or 0.
-    long rolledBackEnd(String shard) {
-        return rolledBackEnds.getOrDefault(shard, 0L);
+    /// How much of a shard's log was on its disk before the last rollback, or 0 unless that happened in `term`.
+    long rolledBackEnd(String shard, long term) {
+        var replica = beforeRollback.get(shard);
+        return replica != null && replica.leadership().term() == term ? replica.persistedEnd() : 0;
     }
 
     /// Sets whether its next process appears to the others as version 0.1.0.

@@ -90,9 +90,7 @@ final class StaleDisk {
         cluster.situations().met(Situation.OLDER_COPY_RESTORED);
         breaker.rolledBack(hasCaughtUp());
         for (var shard : cluster.shards())
-            SimulatedCluster.shard(member, shard)
-                    .ifPresent(view ->
-                            member.rollsBackFrom(shard, view.replication().persistedEnd()));
+            SimulatedCluster.shard(member, shard).ifPresent(view -> member.rollsBackFrom(view.replication()));
         if (member.machine().isUp()) member.machine().kill();
         member.restore(copy);
         down.run();

@@ -75,7 +75,7 @@ final class TwoZoneWatcher {
             // A forced recovery may have truncated it since.
             if (!own.get().recovery().generation().equals(lead.generation)) return;
             // An acknowledgement can arrive after its sender's disk was rolled back.
-            if (Math.max(own.get().persistedEnd(), member.rolledBackEnd(shard)) >= safeEnd)
+            if (Math.max(own.get().persistedEnd(), member.rolledBackEnd(shard, lead.term)) >= safeEnd)
                 zones.add(cluster.zones().of(member.id()));
         }
         if (zones.size() >= 2) cluster.situations().met(Situation.SAFE_IN_TWO_ZONES);
