@@ -311,6 +311,11 @@ public final class CommitLog implements Log {
     // ---- truncating
 
     @Override
+    public boolean recallViews(long position) {
+        return reads.lent().recall(position, end());
+    }
+
+    @Override
     public long truncateTo(long position) throws IOException {
         if (position > end() || position < startPosition())
             throw new IllegalArgumentException(
@@ -332,6 +337,8 @@ public final class CommitLog implements Log {
     }
 
     private void cut(LogPoint point, long oldEnd) throws IOException {
+        assert !reads.lent().reachAbove(point.position()) : "an open view reaches above " + point;
+        reads.lent().truncated();
         damage.cutTo(point.position());
         rounds.cutTo(point, false);
         tailCut.cut(point, oldEnd);
@@ -407,6 +414,7 @@ public final class CommitLog implements Log {
             fail(e);
             throw e;
         }
+        reads.lent().reset();
         continueAt(previous);
         damage.persisted();
         LOG.warn("log reset to empty at={}", previous);

@@ -102,9 +102,13 @@ public interface Log extends AutoCloseable {
     /// began before a later `truncateTo` is ignored, because its bytes are gone. Calls may overlap.
     void persist() throws IOException;
 
+    /// True if a truncation at `position` would change no open view. Otherwise ask again later: until the truncation,
+    /// `read` copies the bytes that it would remove, so only the views that are open now can delay it.
+    boolean recallViews(long position);
+
     /// Removes everything from `position` (a record boundary) on and returns the number of bytes. They are
     /// copied to `diverged/`, the durable mark is lowered and the header at the cut overwritten. All of this
-    /// is durable on return.
+    /// is durable on return. Requires that `recallViews` is true.
     long truncateTo(long position) throws IOException;
 
     /// Deletes whole segments that end at or below `position`.

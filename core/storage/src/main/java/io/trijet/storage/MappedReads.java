@@ -32,6 +32,7 @@ final class MappedReads {
 
     private final Segments segments;
     private final ReadBuffers buffers;
+    private final LentViews lent = new LentViews();
     private final int lentFromBytes;
     private final int maxPieceBytes;
     private volatile long writtenEnd;
@@ -42,6 +43,10 @@ final class MappedReads {
         this.segments = segments;
         this.writtenEnd = writtenEnd;
         buffers = new ReadBuffers(tuning);
+    }
+
+    LentViews lent() {
+        return lent;
     }
 
     long writtenEnd() {
@@ -129,7 +134,7 @@ final class MappedReads {
             if (!inside)
                 throw new IllegalArgumentException(
                         "bytes " + position + " + " + length + " are not in the payload of the record at " + record);
-            if (length >= lentFromBytes) return lend(segment, record, position, length);
+            if (length >= lentFromBytes && lent.mayLend(position)) return lend(segment, record, position, length);
             var copy = MemorySegment.ofArray(new byte[length]);
             if (found.length() <= piece.byteSize()) copy.copyFrom(piece.asSlice(position - record, length));
             else read(segment, record, position, copy);
@@ -139,10 +144,15 @@ final class MappedReads {
         }
     }
 
-    private static LogView lend(Segment segment, long record, long position, int length) throws CorruptRecordException {
+    private LogView lend(Segment segment, long record, long position, int length) throws CorruptRecordException {
         try {
             var open = segment.hold();
-            return new View(open.mapped().asSlice(position - segment.start(), length), open::release);
+            var bytes = open.mapped().asSlice(position - segment.start(), length);
+            var endLoan = lent.add(position + length);
+            return new View(bytes, () -> {
+                endLoan.run();
+                open.release();
+            });
         } catch (IOException e) {
             throw new CorruptRecordException(record, UNREADABLE + ": " + e);
         }

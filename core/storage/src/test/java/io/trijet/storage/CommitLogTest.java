@@ -296,6 +296,25 @@ final class CommitLogTest {
     }
 
     @Test
+    void a_long_message_outlives_a_reset_and_does_not_delay_a_truncation_of_the_new_log() throws IOException {
+        int bytes = 10_000;
+        var log = fixture.format(StorageConfig.withSegments(1 << 14));
+        fixture.on(() -> LogFixture.append(log, 1, "x".repeat(bytes)));
+        fixture.persist(log);
+        try (var view = log.read(0, RecordLayout.HEADER_BYTES, bytes)) {
+            assertThat(log.recallViews(log.end())).isTrue();
+            assertThat(log.recallViews(0)).isFalse();
+            fixture.on(() -> {
+                log.resetTo(log.startPoint());
+                LogFixture.append(log, 2, "y".repeat(bytes));
+            });
+            fixture.persist(log);
+            assertThat(log.recallViews(0)).isTrue();
+            assertThat(view.bytes().toArray(ValueLayout.JAVA_BYTE)).containsOnly('x');
+        }
+    }
+
+    @Test
     void retention_deletes_whole_segments_and_the_log_goes_on_from_there_after_a_restart() throws IOException {
         var log = fixture.format();
         fixture.on(() -> {

@@ -3,17 +3,24 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Lane;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.RecoveryOutcome;
 import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.route.RequestRouter;
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.storage.Retention;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -272,6 +279,63 @@ final class ForcedRecoveryTest {
         assertThat(scene.member(0).machine().meter().count(ReplicationMetric.RESEEDED))
                 .isOne();
         assertThat(diverged(scene, 0)).containsExactly("c", "d");
+    }
+
+    @Test
+    void a_snapshot_waits_until_the_connection_closes_that_holds_a_superseded_message() {
+        var keep = Retention.Limits.DEFAULT.keep();
+        var scene = Scene.of(ReplicationMode.RAFT, 3, 7, 256 * 1024, RetentionPlan.byLimits(keep, 512 * 1024, 0));
+        var large = "c".repeat(10_000);
+        scene.isolate(scene.member(1));
+        send(scene, 0, large);
+        var stalled = new StalledConnection();
+        var fields = SimulatedConsumer.pull(
+                SimulatedConsumer.queueFields("group", Scene.QUEUE), 0, 1, PullSysFlag.SUBSCRIPTION, 0);
+        var pull = RequestRouter.requestFrame(RequestCode.PULL_MESSAGE, fields, Response.NO_BODY);
+        scene.member(0).broker().orElseThrow().handle(pull, stalled);
+        scene.pass(3_000);
+        recover(scene, 1, RecoveryRequest.ACCEPT_DATA_LOSS);
+        while (scene.replication(scene.member(1)).start() == 0) {
+            send(scene, 1, scene.nextId() + "x".repeat(10_000));
+            scene.pass(1_000);
+        }
+        scene.cluster().network().healAll();
+        scene.pass(20_000);
+
+        var meter = scene.member(0).machine().meter();
+        assertThat(meter.count(ReplicationMetric.CUTS_PUT_OFF)).isPositive();
+        assertThat(HeapBytes.text(HeapBytes.concat(stalled.queued))).contains(large);
+        stalled.close("stalled");
+        restore(scene);
+        assertThat(meter.count(ReplicationMetric.RESEEDED)).isOne();
+        assertThat(meter.count(ReplicationMetric.SEEDS_REFUSED)).isZero();
+    }
+
+    private static final class StalledConnection implements Connection {
+        List<MemorySegment> queued = List.of();
+        Runnable whenDone = () -> {};
+
+        @Override
+        public Address remote() {
+            return new Address("10.0.1.1", 1);
+        }
+
+        @Override
+        public void push(MemorySegment bytes) {}
+
+        @Override
+        public void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
+            queued = body;
+            this.whenDone = whenDone;
+        }
+
+        @Override
+        public void close(String why) {
+            whenDone.run();
+        }
+
+        @Override
+        public void onClosed(Lane lane, Runnable whenClosed) {}
     }
 
     @Test

@@ -93,6 +93,16 @@ final class PullAnswers {
             return Found.NONE_MATCHED;
         }
         var views = new ArrayList<LogView>();
+        try {
+            return readAndAnswer(pulling, scan, views, begunNanos);
+        } catch (RuntimeException | Error e) {
+            // A view that stays open would block a truncation for ever.
+            views.forEach(LogView::close);
+            throw e;
+        }
+    }
+
+    private Found readAndAnswer(PendingPull pulling, PullScan scan, List<LogView> views, long begunNanos) {
         archived = null;
         int read = readInto(views, scan.stretches());
         if (read == 0) return archived == null ? Found.UNREADABLE : Found.ARCHIVED;

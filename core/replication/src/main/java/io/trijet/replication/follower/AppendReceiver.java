@@ -104,6 +104,7 @@ public final class AppendReceiver {
         boolean isRebuildable = parts.local().state().isRebuildable(position);
         boolean changes = !isRebuildable || position < log.end();
         if (changes && mustWaitForRoom(log.end() - position)) return;
+        if (parts.local().mustWaitForReaders(position)) return;
         if (!isRebuildable) {
             askForSnapshot(align);
             return;
@@ -326,7 +327,11 @@ public final class AppendReceiver {
                     return;
                 }
                 if (!mayDiscard(whole.at().position(), piece.lossy())) return;
-                if (!keepsUnshared(whole.at())) return;
+                if (!keepsUnshared(whole.at())) {
+                    // The pieces are gone: the leader's retransmission begins the snapshot again.
+                    awaitsSnapshot = true;
+                    return;
+                }
                 parts.local().state().adopt(whole);
                 parts.local().agrees();
                 isAligned = true;

@@ -64,6 +64,7 @@ public final class ReplicatedLog {
     private boolean isDead;
     private boolean hasUnsynced;
     private boolean hasCaughtUp;
+    private boolean awaitsReaders;
     private final boolean isAlone;
     private String trouble = "";
     private long safeEnd;
@@ -186,7 +187,8 @@ public final class ReplicatedLog {
         sharedEnd = OptionalLong.empty();
     }
 
-    /// The whole log is about to be discarded: first keeps in `diverged/` what its generation may lack. False if the
+    /// The whole log is about to be discarded: first keeps in `diverged/` what its generation may lack.
+    /// False if it `mustWaitForReaders`, or if the
     /// disk has no room for that.
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
@@ -195,9 +197,24 @@ public final class ReplicatedLog {
             meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
             return false;
         }
+        if (mustWaitForReaders(from)) return false;
         cutQuietly(from);
         state.emptyState();
         return true;
+    }
+
+    /// True while a cut at `position` would overwrite a response that waits for a client; the leader asks again.
+    /// Responses hold only safe records, so a cut at or above the safe end never waits.
+    public boolean mustWaitForReaders(long position) {
+        boolean mustWait = !log.recallViews(position);
+        if (mustWait) meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
+        if (mustWait && !awaitsReaders)
+            logger.warn(
+                    "broker={} cut={} postponed=\"responses with these records are still being sent\"",
+                    shard,
+                    position);
+        awaitsReaders = mustWait;
+        return mustWait;
     }
 
     public String trouble() {

@@ -100,8 +100,13 @@ final class NettyConnection implements Connection, SendBacklog.Source {
     }
 
     private void pushHere(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
-        if (add(head)) outbox.addBorrowed(body, whenDone);
-        else whenDone.run();
+        boolean isAdded = false;
+        try {
+            isAdded = add(head);
+        } finally {
+            if (!isAdded) whenDone.run();
+        }
+        if (isAdded) outbox.addBorrowed(body, whenDone);
     }
 
     /// False if the bytes are dropped, and all that follow them.

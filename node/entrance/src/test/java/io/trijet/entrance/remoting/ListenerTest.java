@@ -589,9 +589,12 @@ class ListenerTest {
         assertThat(connection).isNotNull();
         var closed = new CountDownLatch(1);
         connection.onClosed(loops.lane("broker-a"), closed::countDown);
+        var done = new CountDownLatch(3);
+        // More than the socket takes: it is still queued when the client leaves.
+        connection.push(MemorySegment.NULL, List.of(Arena.ofAuto().allocate(16 << 20)), done::countDown);
+        assertThat(socket.getInputStream().read()).isZero();
         socket.close();
         assertThat(closed.await(5, TimeUnit.SECONDS)).isTrue();
-        var done = new CountDownLatch(2);
         connection.push(MemorySegment.NULL, List.of(Arena.global().allocate(100_000)), done::countDown);
         connection.push(MemorySegment.NULL, List.of(Arena.global().allocate(10)), done::countDown);
         assertThat(done.await(5, TimeUnit.SECONDS)).isTrue();
