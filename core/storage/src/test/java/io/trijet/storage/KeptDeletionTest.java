@@ -166,23 +166,6 @@ final class KeptDeletionTest {
         assertSharedAfterCopying(2L * SEGMENT_BYTES);
     }
 
-    /// The replica's log begins at a checkpoint, and the leader's below the deletion.
-    @Test
-    void a_copy_for_a_new_replica_includes_a_recreated_topic() throws IOException {
-        long deletion = test.queues.position();
-        test.fixture.on(() -> {
-            test.queues.topicDeleted("audit", deletion);
-            test.queues.topicBegins("logs", deletion, deletion);
-        });
-        test.write(240);
-        long checkpoint = test.queues.position();
-
-        assertSharedAfterCopying(checkpoint);
-
-        test.fixture.on(() -> test.delete(checkpoint / SEGMENT_BYTES * SEGMENT_BYTES));
-        test.assertKeptFrom(140);
-    }
-
     @Test
     void nothing_is_shared_beyond_what_is_indexed() throws IOException {
         test.fixture.on(() -> {

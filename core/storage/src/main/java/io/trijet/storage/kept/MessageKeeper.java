@@ -134,23 +134,18 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return new KeptCopy.Sources(log, queues, kept, sizes);
     }
 
-    /// Which topics are kept is known once the record was read that lets the log begin at `position`. Where a
-    /// replica's log begins further on, because it has the state of that position, only the member with the most
-    /// recent log knows.
+    /// A topic that is kept longer begins where the log once did; others, if anywhere, further on. Which ones these
+    /// are is known once the record was read that lets the log begin there. Where a replica's log begins further
+    /// on, because it has the state of that position, only the member with the most recent log knows.
     @Override
     public boolean isSharedBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
         boolean isKnown =
                 position <= queues.position() && (isCurrent || position <= queues.logStart()) && knowsTopics();
         if (!isKnown) return false;
-        var topics = topicsFrom(position).stream().filter(this::mayOutliveLog).collect(Collectors.toSet());
+        var topics = topicsFrom(queues.logStart());
         if (shared.to >= position && shared.topics.equals(topics)) return true;
         return copy(topics, position, () -> shared = new Shared(position, topics));
-    }
-
-    /// A topic that is kept longer begins where the log once did, or at its deletion if it was recreated.
-    private boolean mayOutliveLog(String topic) {
-        return queues.topicStart(topic) <= Math.max(queues.logStart(), queues.deletedAt(topic));
     }
 
     @Override
