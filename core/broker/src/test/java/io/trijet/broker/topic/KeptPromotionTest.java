@@ -59,23 +59,41 @@ final class KeptPromotionTest {
         }
     }
 
-    /// Both lead for a while, and the second one's log no longer has the place where they parted. The first one has
-    /// called more safe than that log's start, so its snapshot will begin at a checkpoint. Returns what is kept.
-    private List<String> diverge() {
+    /// Both lead for a while, and the second one's log no longer has the place where they parted. Returns what is kept.
+    private List<String> diverge(String body, int lostTermCount) {
         world.createTopic("audit", 1, "+reserve.time=720");
         world.createTopic("logs", 1);
         world.world.runFor(2 * SECOND);
         world.network.isolate(first.config.self());
         write(first, "given up ", 16);
+        if (lostTermCount > 0) leadAlone(lostTermCount);
         second.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
         world.world.runFor(20 * SECOND);
-        var entries = write(second, "entry ", 20);
+        var entries = write(second, body, 20);
         world.world.runFor(200 * SECOND);
         first.kill();
         second.kill();
         second.start();
         first.start();
         return entries;
+    }
+
+    /// The second one learns the last of these terms, so that its own will be higher, but gets no records.
+    private void leadAlone(int termCount) {
+        world.world.runFor(100 * SECOND);
+        for (int i = 0; i < termCount; i++) {
+            first.kill();
+            first.start();
+            first.broker().promote(ConsumerWorld.SHARD, true, _ -> {});
+            assertThat(world.world.runUntil(first::leads, 10 * SECOND)).isTrue();
+        }
+        world.network.healAll();
+        var meter = first.machine().meter();
+        assertThat(world.world.runUntil(() -> meter.count(ReplicationMetric.SEEDS_SENT) > 0, 10 * SECOND))
+                .isTrue();
+        second.kill();
+        world.network.isolate(first.config.self());
+        second.start();
     }
 
     /// As soon as the two hear each other, before the second one can lead again and send its log by itself.
@@ -91,9 +109,10 @@ final class KeptPromotionTest {
         } while (!outcomes.isEmpty() && outcomes.getFirst() instanceof PromoteOutcome.Rejected);
     }
 
+    /// The first one cannot list all terms of its tail, so its log will begin at a checkpoint, past the donor's start.
     @Test
     void it_gets_the_kept_messages_from_a_node_that_does_not_lead() {
-        var entries = diverge();
+        var entries = diverge("entry ", 512);
 
         promoteTheFirst();
         world.world.runFor(120 * SECOND);
@@ -130,10 +149,11 @@ final class KeptPromotionTest {
         assertThat(read(second)).isEqualTo(entries);
     }
 
-    /// An interrupted promotion is taken up by the node itself, which tries in rounds.
+    /// An interrupted promotion is taken up by the node itself, which tries in rounds. The kept file needs several
+    /// pieces, so it arrives long after the log.
     @Test
     void it_does_not_lead_before_it_has_them_however_many_rounds_that_takes() {
-        var entries = diverge();
+        var entries = diverge("e".repeat(400), 0);
         promoteTheFirst();
         var meter = second.machine().meter();
         world.world.runUntil(() -> meter.count(ReplicationMetric.SEEDS_SENT) > 0, SECOND);

@@ -6,6 +6,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
+import io.trijet.replication.snapshot.SnapshotRule;
 import io.trijet.replication.snapshot.SnapshotSender;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage;
@@ -208,12 +209,14 @@ public final class FollowerReplicator {
         var ours = history(log.startPosition(), log.writtenEnd(), log.terms());
         var theirs = history(state.start().position(), state.last().position(), state.terms());
         var common = ours.commonWith(theirs);
+        if (common.isEmpty() && SnapshotRule.divergesAt(log.pointAt(log.startPosition()), state))
+            common = OptionalLong.of(log.startPosition());
         // This log is the same there. It may be all that makes a checkpoint possible that the follower needs.
         if (common.isPresent()) parts.local().raiseSafe(Math.min(common.getAsLong(), state.safeEnd()));
         long link = givenLink.orElseGet(context::nextLink);
         saidNanos = parts.clock().nanos();
         if (common.isEmpty()) {
-            snapshot(link, SnapshotSender.ofWholeLog(parts, state.safeEnd()));
+            snapshot(link, SnapshotSender.ofWholeLog(parts, state));
             return;
         }
         var message = new Align(

@@ -95,8 +95,11 @@ public final class SnapshotInstall {
     private void beginAnew(LogPoint begin) throws IOException {
         if (begin.position() > 0) kept.passedOver();
         log.resetTo(begin);
-        if (begin.position() > 0) return;
-        // Such a log has, or will have, everything itself.
+        if (begin.position() == 0) keepNothing();
+    }
+
+    /// A log that begins at 0 has, or will have, everything itself.
+    private void keepNothing() throws IOException {
         kept.clear();
         kept.complete();
     }
@@ -113,6 +116,7 @@ public final class SnapshotInstall {
         if (snapshot.isEmpty()) return;
         var at = snapshot.get().at();
         var stateAt = snapshot.get().stateAt();
+        if (log.end() == 0 && at.position() == 0) keepNothing();
         if (hasCheckpoint(stateAt.position())) {
             store.clearSnapshot();
             return;

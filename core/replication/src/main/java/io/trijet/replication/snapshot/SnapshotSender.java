@@ -7,6 +7,7 @@ import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.state.HardStateStore;
 import io.trijet.replication.wire.MemberMessage.InstallSnapshot;
 import io.trijet.replication.wire.MemberMessage.SnapshotReceived;
+import io.trijet.replication.wire.MemberMessage.State;
 import io.trijet.storage.LogPoint;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -49,17 +50,19 @@ public final class SnapshotSender {
         this.snapshot = snapshot;
     }
 
-    /// A snapshot for a member that shares no point with this log, and knows that everything below `safeEnd`
-    /// is safe: the whole log that is kept here, unless that would take safe data from the member. Empty if
-    /// there is no checkpoint and the log does not begin at its origin.
-    public static Optional<HardStateStore.Snapshot> ofWholeLog(MemberParts parts, long safeEnd) throws IOException {
+    /// A snapshot for a member that shares no point with this log: the whole log that is kept here, or only the part
+    /// from the checkpoint on if the member might refuse that. Empty if there is no checkpoint and the log does not
+    /// begin at its origin.
+    public static Optional<HardStateStore.Snapshot> ofWholeLog(MemberParts parts, State member) throws IOException {
         var log = parts.local().log();
         long start = log.startPosition();
         var latest = parts.checkpoints().latest();
         boolean isUsable = latest.isPresent() && latest.get().position() >= start;
         if (!isUsable && start > 0) return Optional.empty();
         var stateAt = log.pointAt(isUsable ? latest.get().position() : 0);
-        var at = safeEnd <= start ? log.pointAt(start) : stateAt;
+        var mode = parts.channel().identity().mode();
+        long lossy = parts.store().remembered().lossy();
+        var at = SnapshotRule.mayBeginAt(start, member, mode, lossy) ? log.pointAt(start) : stateAt;
         return Optional.of(
                 new HardStateStore.Snapshot(at, stateAt, isUsable ? latest.get().state() : NO_STATE));
     }

@@ -12,6 +12,7 @@ import io.trijet.storage.kept.KeptFetchResponse;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The messages between members of a shard.
 ///
@@ -83,6 +84,17 @@ public sealed interface MemberMessage {
             Voters voters) {
         public State {
             terms = List.copyOf(terms);
+        }
+
+        /// The term of the record that ends at `position`, which the log must hold. Empty if the listed terms do not
+        /// reach back that far.
+        public OptionalLong termBefore(long position) {
+            boolean isListed = terms.isEmpty() || terms.getFirst().position() <= position;
+            if (isListed && position == start.position()) return OptionalLong.of(start.term());
+            return terms.stream()
+                    .filter(term -> term.position() < position)
+                    .mapToLong(TermStart::term)
+                    .max();
         }
     }
 

@@ -4,6 +4,7 @@ package io.trijet.replication.log;
 import static io.trijet.replication.ReplicatedShard.MILLI;
 import static io.trijet.replication.ReplicatedShard.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.FlushMode;
@@ -165,6 +166,66 @@ final class SnapshotInstallTest {
         cluster.awaitInSync(2);
         assertThat(installed.restorations).hasSize(1);
         cluster.assertSameBytes();
+    }
+
+    @Test
+    void a_replica_whose_loss_was_accepted_gets_the_whole_log_wherever_it_crashes() {
+        for (int call = 0; call < 40; call += 3) {
+            var cluster = diverged();
+            var former = cluster.member(0);
+            var leader = cluster.member(1);
+            leader.deleteWhatIsNotNeeded();
+            former.start();
+            assertThat(former.replication().safeEnd())
+                    .isGreaterThan(leader.log().startPosition());
+            cluster.await("a snapshot is sent", () -> leader.count(ReplicationMetric.SEEDS_SENT) > 0);
+            former.disk().faults().crashAtCall(call, former.node::cutPower);
+            cluster.await("it crashes", () -> !former.isUp());
+
+            former.start();
+
+            cluster.awaitInSync(1);
+            assertThat(former.log().startPosition()).isEqualTo(leader.log().startPosition());
+            cluster.assertSameBytes();
+        }
+    }
+
+    /// It would refuse a snapshot at a point that its own log has.
+    @Test
+    void a_replica_that_diverged_exactly_at_the_leaders_start_is_cut_there() {
+        var cluster = diverged();
+        var leader = cluster.member(1);
+        long fork = leader.log().terms().get(1).position();
+        leader.lane()
+                .run(() -> assertThatCode(
+                                () -> leader.log().beginAt(leader.log().pointAt(fork)))
+                        .doesNotThrowAnyException());
+
+        cluster.member(0).start();
+
+        cluster.awaitInSync(1);
+        assertThat(leader.log().startPosition()).isEqualTo(fork);
+        assertThat(cluster.member(0).truncations).containsExactly(fork);
+        cluster.assertSameBytes();
+    }
+
+    /// n0 is down with a long safe tail that n1, which leads n2, never had.
+    private static ReplicatedShard diverged() {
+        var cluster = ReplicatedShard.running(21, ReplicationMode.SYNC, 3);
+        send(cluster, 5);
+        cluster.member(1).node.kill();
+        send(cluster, 150);
+        cluster.member(0).checkpoint();
+        cluster.member(0).node.kill();
+        cluster.member(2).node.kill();
+        cluster.member(1).start();
+        assertThat(cluster.promote(1, true)).isInstanceOf(PromoteOutcome.Promoted.class);
+        cluster.member(2).start();
+        cluster.awaitInSync(1);
+        for (int i = 0; i < 150; i++) cluster.member(1).send(900);
+        cluster.awaitInSync(1);
+        cluster.member(1).checkpoint();
+        return cluster;
     }
 
     @Test

@@ -111,7 +111,9 @@ public final class KeptExchange {
 
     /// What comes next: a file, at most `maxBytes` of it, if there is one. `isCurrent`: no log is more recent.
     public KeptFetchResponse after(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
-        boolean canReport = !isIncomplete() && ask.point().record() < log.writtenEnd();
+        // A record beyond the end of the log that the other member copies belongs to a lost history.
+        boolean isCopied = isCurrent && ask.until() <= log.writtenEnd();
+        boolean canReport = !isIncomplete() && (isCopied || ask.point().record() < log.writtenEnd());
         if (!canReport) return new KeptFetchResponse.Whole(0);
         if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptFetchResponse.Whole(0);
         if (!isKnown(ask.point()))

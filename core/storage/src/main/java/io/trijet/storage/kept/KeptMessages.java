@@ -317,9 +317,11 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
     }
 
-    /// Deletes everything.
+    /// Deletes everything. Durable on return.
     void clear() throws IOException {
+        if (files.isEmpty()) return;
         delete(List.copyOf(files));
+        disk.fsyncNames();
     }
 
     /// How much of each file is served, of which the queues begin at these offsets.
