@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.storage.index.TopicStarts;
+import io.trijet.world.NodeDied;
 import io.trijet.world.SimulatedDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +64,38 @@ final class KeptDeletionTest {
         restart();
         test.fixture.on(() -> test.queues.topicBegins("audit", start, test.queues.position()));
         test.assertKeptFrom(4 * (int) offset);
+    }
+
+    @Test
+    void a_power_cut_while_files_are_cleared_leaves_no_gap_before_the_last_one() throws IOException {
+        for (int call = 0; ; call++) {
+            var replica = new KeptFixture(call);
+            replica.write(140);
+            for (int count = 1; count <= 4; count++) replica.deleteSegments(count);
+            files(replica).fsyncNames();
+            var before = List.copyOf(files(replica).names());
+            assertThat(before).hasSizeGreaterThan(1);
+            if (!isInterrupted(replica, call, replica.exchange::clear)) return;
+
+            var left = files(replica).names();
+            assertThat(left).containsExactlyElementsOf(before.subList(0, left.size()));
+        }
+    }
+
+    /// Cuts the power at this disk call and restarts the replica. False if `work` makes fewer calls.
+    private static boolean isInterrupted(KeptFixture replica, int call, LogFixture.Change work) throws IOException {
+        var node = replica.fixture.node;
+        node.disk().faults().crashAtCall(call, node::cutPower);
+        try {
+            replica.fixture.on(work);
+        } catch (NodeDied _) {
+            // The power cut interrupts the call.
+        }
+        if (node.isUp()) return false;
+        node.disk().faults().clear();
+        node.start();
+        replica.open();
+        return true;
     }
 
     /// The truncation forgets a start at the new end of the log, and leaves one below it.

@@ -317,10 +317,14 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
     }
 
-    /// Deletes everything. Durable on return.
+    /// Deletes everything, newest first, because a fetch after a crash continues from the last file. Durable on return.
     void clear() throws IOException {
-        if (files.isEmpty()) return;
-        delete(List.copyOf(files));
+        while (!files.isEmpty()) deleteLast();
+    }
+
+    /// Durable on return.
+    void deleteLast() throws IOException {
+        delete(List.of(files.getLast()));
         disk.fsyncNames();
     }
 
