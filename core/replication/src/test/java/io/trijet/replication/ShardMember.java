@@ -53,6 +53,8 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     public final List<IOException> failures = new ArrayList<>();
     /// The furthest position below which it has told another member that it gave all that is kept besides the log.
     public long keptSharedBelow;
+    /// For each such response, whether it took its log for the most recent one.
+    public final List<Boolean> keptSharedAsCurrent = new ArrayList<>();
     /// A checkpoint from a leader becomes the broker's own at once.
     boolean keepsSnapshots;
     String directoryId;
@@ -147,6 +149,7 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
         @Override
         public boolean isSharedBelow(long position, boolean isCurrent) {
             keptSharedBelow = Math.max(keptSharedBelow, position);
+            keptSharedAsCurrent.add(isCurrent);
             return true;
         }
 

@@ -188,8 +188,7 @@ public final class ReplicatedLog {
     }
 
     /// The whole log is about to be discarded: first keeps in `diverged/` what its generation may lack.
-    /// False if it `mustWaitForReaders`, or if the
-    /// disk has no room for that.
+    /// False if it `mustWaitForReaders`, or if the disk has no room for that.
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
         if (from >= log.end()) return true;

@@ -361,8 +361,10 @@ public final class KeptFetch {
     /// `isSource`: that member gets its log from this one, which is therefore the most recent.
     public void asked(NodeId from, FetchKept ask, boolean isSource) throws IOException {
         int max = parts.config().shipping().chunkBytes();
+        // A deposed leader would take the records beyond its log for a lost history.
+        boolean isCurrent = isSource && ask.term() <= parts.store().remembered().term();
         var answer =
-                parts.local().state().isHere() ? kept.after(ask.ask(), max, isSource) : new KeptFetchResponse.Whole(0);
+                parts.local().state().isHere() ? kept.after(ask.ask(), max, isCurrent) : new KeptFetchResponse.Whole(0);
         if (answer instanceof KeptFetchResponse.Piece piece)
             parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
         context.send(from, new Kept(parts.store().remembered().term(), ask.link(), answer));

@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicatedShard;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.wire.MemberMessage.FetchKept;
+import io.trijet.storage.kept.KeptFetchRequest;
+import io.trijet.storage.kept.KeptPoint;
 import io.trijet.world.LinkQuality;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,6 +49,20 @@ final class KeptFetchTest {
         assertThat(replica.emptyings).hasSize(2);
         assertThat(Math.max(giver.keptSharedBelow, leader.keptSharedBelow))
                 .isEqualTo(replica.log().startPosition());
+    }
+
+    @Test
+    void a_leader_does_not_take_its_log_for_the_most_recent_if_it_is_asked_from_a_later_term() {
+        var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
+        var leader = cluster.member(0);
+        long term = leader.log().lastPoint().term();
+        var request = new KeptFetchRequest(new KeptPoint(0, -1, 0), 0, -1, 0);
+
+        RangeRepairTest.say(cluster.member(1), leader, new FetchKept(term, 1, request));
+        RangeRepairTest.say(cluster.member(1), leader, new FetchKept(term + 1, 2, request));
+        cluster.run(100 * MILLI);
+
+        assertThat(leader.keptSharedAsCurrent).containsExactly(true, false);
     }
 
     private static void fill(ReplicatedShard cluster) {

@@ -259,7 +259,7 @@ final class RangeRepairTest {
         assertThat(giver.failures).isEmpty();
     }
 
-    private static void say(ShardMember from, ShardMember to, MemberMessage message) {
+    static void say(ShardMember from, ShardMember to, MemberMessage message) {
         var head = MemberCodec.encode(
                 new BigEndianWriter(MemberCodec.MAX_HEAD_BYTES),
                 1,
