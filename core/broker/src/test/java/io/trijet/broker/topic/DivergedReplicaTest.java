@@ -86,8 +86,8 @@ final class DivergedReplicaTest {
         assertThat(pair.readAfterFailback()).isEqualTo(entries);
     }
 
-    /// The leader's log begins at 0, below the replica's, or near it. The first disk calls store the snapshot and reset
-    /// the log; later ones reset the indexes.
+    /// The leader's log begins at 0, below the replica's, or near it. The first disk calls store the snapshot
+    /// and reset the log; later ones reset the indexes.
     @ParameterizedTest
     @ValueSource(ints = {7, 18, 21})
     void a_power_cut_during_the_install_leaves_nothing_of_its_lost_history(int newCount) {
@@ -102,6 +102,27 @@ final class DivergedReplicaTest {
             assertThat(pair.hasLostMessages()).as("call %d", call).isFalse();
             assertThat(pair.readAfterFailback()).as("call %d", call).isEqualTo(entries);
         }
+    }
+
+    /// Its last kept record is common to both logs, but that record's file covers positions past the divergence.
+    @Test
+    void it_gets_the_kept_messages_of_positions_where_its_lost_history_had_none() {
+        var pair = new Pair(KEPT);
+        // With this padding, kept files are too large to be merged.
+        var padding = " ".repeat(70_000);
+        var entries = pair.write(pair.former, "common" + padding, 1);
+        pair.world.network.isolate(pair.former.config.self());
+        pair.write(pair.former, "logs", "lost ", 24);
+        pair.failOverAfter(0);
+        for (int i = 0; i < 8; i++) entries.addAll(pair.write(pair.leader, i + padding, 3));
+
+        pair.rejoin();
+
+        assertThat(withoutSpaces(pair.readAfterFailback())).isEqualTo(withoutSpaces(entries));
+    }
+
+    private static List<String> withoutSpaces(List<String> entries) {
+        return entries.stream().map(entry -> entry.replace(" ", "")).toList();
     }
 
     private static final class Pair {
@@ -129,13 +150,17 @@ final class DivergedReplicaTest {
             world.world.runFor(nanos);
         }
 
-        /// Also waits for checkpoints and retention.
         List<String> write(ConsumerWorld.Node node, String name, int count) {
+            return write(node, "audit", name, count);
+        }
+
+        /// Also waits for checkpoints and retention.
+        List<String> write(ConsumerWorld.Node node, String topic, String name, int count) {
             var line = world.connect();
             var entries = new ArrayList<String>();
             for (int i = 0; i < count; i++) {
                 entries.add(name + i);
-                world.postSend(node, line, "audit", 0, entries.getLast(), "");
+                world.postSend(node, line, topic, 0, entries.getLast(), "");
                 world.postSend(node, line, "logs", 0, FILLER, "");
                 run(SECOND / 10);
             }

@@ -5,6 +5,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.member.MemberParts;
 import io.trijet.replication.member.ReplicaContext;
 import io.trijet.replication.wire.MemberCodec;
@@ -84,6 +85,8 @@ public final class KeptFetch {
         /// Its copies have arrived, and the damaged file is being rewritten.
         boolean isRewriting;
         boolean hasTransferred;
+        /// For `ALL`: the files here may belong to a lost history from this position on.
+        long provenTo = Long.MAX_VALUE;
 
         Wanted(Goal goal, Damaged range) {
             this.goal = goal;
@@ -134,8 +137,7 @@ public final class KeptFetch {
 
     /// A lost record comes before damaged files: the log is not deleted without it.
     private @Nullable Wanted next(long nowNanos) {
-        if (kept.isIncomplete())
-            return new Wanted(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
+        if (kept.isIncomplete()) return all();
         if (!parts.local().state().isHere()) return null;
         var record = kept.damaged();
         var files = kept.damagedFiles();
@@ -148,6 +150,16 @@ public final class KeptFetch {
                 .findFirst()
                 .map(range -> new Wanted(Goal.FILE, range))
                 .orElse(null);
+    }
+
+    /// The last kept record proves the history only up to itself. If a failover can have lost data, the rest of its
+    /// file's range may lie past a divergence, so that range is fetched too.
+    private Wanted all() {
+        var all = new Wanted(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
+        boolean mayHaveDiverged = parts.channel().identity().mode() == ReplicationMode.ASYNC
+                || parts.store().remembered().lossy() > 0;
+        if (mayHaveDiverged) all.provenTo = kept.lastFileStart().orElse(Long.MAX_VALUE);
+        return all;
     }
 
     private void end() throws IOException {
@@ -232,7 +244,7 @@ public final class KeptFetch {
     /// Repairs begin where the damage does. The last record proves in any case that both logs are the same.
     private KeptPoint point(Wanted now) {
         var here = kept.point();
-        if (!now.isRepair()) return here;
+        if (!now.isRepair()) return new KeptPoint(Math.min(here.end(), now.provenTo), here.record(), here.crc());
         boolean isByLog = now.isProvenByLog || (now.goal == Goal.FILE && here.record() < 0);
         var byLog = isByLog ? kept.pointOfLog(now.takenTo) : Optional.<KeptPoint>empty();
         return byLog.orElse(new KeptPoint(now.takenTo, here.record(), here.crc()));
@@ -310,6 +322,12 @@ public final class KeptFetch {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_REFUSED, 1);
                 logger.error("broker={} received a damaged file of kept messages from={}", parts.shard(), now.asked);
                 now.rejected++;
+                if (now.rejected >= membership.others().size()
+                        && now.provenTo < kept.point().end()) {
+                    // The file here may be the only intact copy, so a damaged one must not replace it.
+                    now.provenTo = Long.MAX_VALUE;
+                    now.rejected = 0;
+                }
                 now.hasTransferred = true;
                 turn(now, nowNanos);
             }
@@ -330,7 +348,10 @@ public final class KeptFetch {
         now.rejected = 0;
         now.hasTransferred = true;
         switch (now.goal) {
-            case ALL -> ask(now, nowNanos);
+            case ALL -> {
+                if (now.provenTo < Long.MAX_VALUE) now.provenTo = kept.takenTo();
+                ask(now, nowNanos);
+            }
             case RECORD -> end();
             case FILE -> {
                 boolean hasAdvanced = kept.takenTo() > now.takenTo;

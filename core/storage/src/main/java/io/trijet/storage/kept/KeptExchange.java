@@ -196,6 +196,13 @@ public final class KeptExchange {
         return kept.point();
     }
 
+    /// Where the range of the last file begins. Empty if there is none, or if it is archived.
+    public Optional<Long> lastFileStart() {
+        if (kept.isEmpty()) return Optional.empty();
+        var last = kept.files().getLast();
+        return last.isArchived() ? Optional.empty() : Optional.of(last.from());
+    }
+
     /// From the end of the files up to a record of the log that must be kept and cannot be read. Another member's files
     /// for it are to be taken in order, because all that lies before the last file's end counts as kept.
     public Optional<Damaged> damaged() {

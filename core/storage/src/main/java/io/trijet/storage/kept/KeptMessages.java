@@ -319,13 +319,10 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
 
     /// Deletes everything, newest first, because a fetch after a crash continues from the last file. Durable on return.
     void clear() throws IOException {
-        while (!files.isEmpty()) deleteLast();
-    }
-
-    /// Durable on return.
-    void deleteLast() throws IOException {
-        delete(List.of(files.getLast()));
-        disk.fsyncNames();
+        while (!files.isEmpty()) {
+            delete(List.of(files.getLast()));
+            disk.fsyncNames();
+        }
     }
 
     /// How much of each file is served, of which the queues begin at these offsets.
