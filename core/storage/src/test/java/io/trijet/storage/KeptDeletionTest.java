@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.storage.index.TopicStarts;
+import io.trijet.storage.kept.KeptFetchResponse;
+import io.trijet.storage.kept.KeptPoint;
 import io.trijet.world.NodeDied;
 import io.trijet.world.SimulatedDisk;
 import java.io.IOException;
@@ -80,6 +82,31 @@ final class KeptDeletionTest {
             var left = files(replica).names();
             assertThat(left).containsExactlyElementsOf(before.subList(0, left.size()));
         }
+    }
+
+    @Test
+    void a_file_whose_messages_were_all_replaced_is_not_sent() throws IOException {
+        var shorter = sharing(3);
+        var replica = sharing(4);
+        long replacedTo = shorter.exchange.point().end();
+        replica.fixture.on(() -> {
+            var file = shorter.exchange.after(replica.exchange.ask(new KeptPoint(0, -1, 0), 0), 1 << 20, true);
+            replica.exchange.take((KeptFetchResponse.Piece) file, 0, false, _ -> {});
+        });
+        replica.fixture.settle();
+        assertThat(replica.exchange.lastFileStart()).hasValue(replacedTo);
+
+        assertThat(replica.give(shorter.exchange.ask(new KeptPoint(replacedTo, -1, 0), 0)))
+                .isInstanceOf(KeptFetchResponse.Whole.class);
+    }
+
+    /// A replica with one file that covers its whole log. Only every second message is kept.
+    private static KeptFixture sharing(int messages) throws IOException {
+        var replica = new KeptFixture(1);
+        replica.write(messages);
+        replica.fixture.on(() -> replica.keeper.isSharedBelow(replica.queues.position(), true));
+        replica.fixture.settle();
+        return replica;
     }
 
     /// Cuts the power at this disk call and restarts the replica. False if `work` makes fewer calls.

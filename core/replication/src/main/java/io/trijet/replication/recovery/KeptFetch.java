@@ -324,7 +324,7 @@ public final class KeptFetch {
                 now.rejected++;
                 if (now.rejected >= membership.others().size()
                         && now.provenTo < kept.point().end()) {
-                    // The file here may be the only intact copy, so a damaged one must not replace it.
+                    // The file here may be the only intact copy, so the fetch continues after it.
                     now.provenTo = Long.MAX_VALUE;
                     now.rejected = 0;
                 }

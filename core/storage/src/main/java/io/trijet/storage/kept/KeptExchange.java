@@ -119,7 +119,7 @@ public final class KeptExchange {
         if (!isKnown(ask.point()))
             return isDamagedAt(ask.point().record()) ? new KeptFetchResponse.Whole(0) : new KeptFetchResponse.Unknown();
         for (var next : kept.files()) {
-            if (next.to() <= ask.point().end()) continue;
+            if (next.to() <= ask.point().end() || isReplaced(next)) continue;
             boolean isSame = next.sequence() == ask.file() && ask.offset() < next.bytes();
             long from = isSame ? ask.offset() : 0;
             return kept.piece(next, from, maxBytes)
@@ -128,6 +128,11 @@ public final class KeptExchange {
                     .orElse(new KeptFetchResponse.Whole(0));
         }
         return new KeptFetchResponse.Whole(shard.isSharedBelow(ask.until(), isCurrent) ? ask.until() : 0);
+    }
+
+    /// True if other files have all its messages. Files are sent whole, so it would replace those at the receiver.
+    private static boolean isReplaced(KeptFile file) {
+        return !file.isArchived() && file.extents().stream().allMatch(extent -> extent.end() <= extent.firstOffset());
     }
 
     /// True if the record is here as well, with the same checksum, which covers those of all records before it.
