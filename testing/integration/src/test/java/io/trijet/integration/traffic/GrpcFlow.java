@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,6 +34,8 @@ final class GrpcFlow implements AutoCloseable {
     private static final long ORDERED_PAUSE_MILLIS = 60;
 
     private static final int MAX_AT_ONCE = 32;
+    /// About one for each leader that a test stops.
+    private static final int MAX_INTERRUPTED_CHANGES = 3;
     private static final Duration INVISIBLE = Duration.ofSeconds(30);
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(2);
     /// For a failed message, and one that a dying node gave out, to come again.
@@ -49,6 +52,7 @@ final class GrpcFlow implements AutoCloseable {
     private final String run = SentMessageId.newRun();
     private final SendingApplication sending;
     private final ExecutorService receiver = Executors.newSingleThreadExecutor();
+    private final AtomicInteger interruptedChanges = new AtomicInteger();
     private volatile boolean isClosed;
 
     GrpcFlow(MessageKind kind, boolean isPush) {
@@ -118,10 +122,18 @@ final class GrpcFlow implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> answer(SimpleConsumer consumer, MessageView message) {
-        var answer = ledger.consume(message)
-                ? consumer.ackAsync(message)
-                : consumer.changeInvisibleDurationAsync(message, AGAIN_AFTER);
-        return answer.handle((_, failure) -> failure == null || judge("answering", failure));
+        if (ledger.consume(message))
+            return consumer.ackAsync(message)
+                    .handle((_, failure) -> failure == null || judge("acknowledging", failure));
+        return consumer.changeInvisibleDurationAsync(message, AGAIN_AFTER)
+                .handle((_, failure) -> failure == null || isInterrupted(failure) || judge("postponing", failure));
+    }
+
+    /// A node repeats a change whose leader died before it responded. If the first one was committed, the handle is
+    /// spent (`docs/clients.md`). The message must still be redelivered.
+    private boolean isInterrupted(Throwable failure) {
+        return failure.toString().contains("receipt handle is no longer valid")
+                && interruptedChanges.incrementAndGet() <= MAX_INTERRUPTED_CHANGES;
     }
 
     private boolean judge(String what, Throwable failure) {
