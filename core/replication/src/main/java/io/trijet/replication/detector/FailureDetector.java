@@ -37,7 +37,6 @@ public final class FailureDetector {
     /// The network channel of the heartbeats.
     public static final String CHANNEL = "node";
 
-    private static final MemberHealth STRANGER = new MemberHealth(State.DOWN, "it is not a member of the cluster", 0);
     private static final String STOPPED_SOON = "it is about to shut down";
     private static final Logger log = LoggerFactory.getLogger(FailureDetector.class);
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
@@ -88,9 +87,12 @@ public final class FailureDetector {
     }
 
     /// Health of one member; for this node itself, whether it keeps up. A member that has left, or is not known
-    /// yet, is DOWN. Any thread.
+    /// yet, is DOWN, without any time of silence. Any thread.
     public MemberHealth health(NodeId member) {
-        return picture.getOrDefault(member, STRANGER);
+        var known = picture.get(member);
+        if (known != null) return known;
+        long now = environment.clock().nanos();
+        return new MemberHealth(State.DOWN, "it is not a member of the cluster", now);
     }
 
     /// Members came or left (`Membership.become`). Any thread.

@@ -61,6 +61,19 @@ final class FailureDetectorTest {
         assertThat(health(cluster)).isEqualTo("DOWN never heard");
     }
 
+    /// The list of nodes names a new node before the detector does, and a long silence would start its repair.
+    @Test
+    void a_node_that_is_not_watched_yet_is_down_but_has_not_been_silent() {
+        var cluster = ReplicatedShard.running(3, ReplicationMode.RAFT, 3);
+        cluster.run(SECOND);
+        var member = cluster.member(0);
+
+        var health = member.detector().health(new NodeId("new"));
+
+        assertThat(health.state()).isEqualTo(State.DOWN);
+        assertThat(health.lastHeardNanos()).isEqualTo(member.node.clock().nanos());
+    }
+
     @Test
     void a_member_that_comes_back_is_alive_at_its_first_heartbeat() {
         var cluster = ReplicatedShard.running(4, ReplicationMode.ASYNC, 3);
