@@ -166,7 +166,6 @@ final class MirroredGroup {
 
     private void sendBack(MirroredSite at, QueueId queue, StoredMessage message) {
         var id = MirroredProducer.id(message);
-        ledger.acknowledged(id);
         ledger.failed(id);
         var fields = Fields.builder()
                 .add("bname", queue.broker())
@@ -179,6 +178,8 @@ final class MirroredGroup {
                 rest();
                 return;
             }
+            // Until now it was owed like any unread message: only if it survives at a site.
+            ledger.acknowledged(id);
             retriesAt(at).add(id);
             commit(at, queue, message.queueOffset() + 1);
         });
