@@ -384,8 +384,10 @@ public final class KeptFetch {
         int max = parts.config().shipping().chunkBytes();
         // A deposed leader would take the records beyond its log for a lost history.
         boolean isCurrent = isSource && ask.term() <= parts.store().remembered().term();
-        var answer =
-                parts.local().state().isHere() ? kept.after(ask.ask(), max, isCurrent) : new KeptFetchResponse.Whole(0);
+        KeptFetchResponse answer;
+        if (!parts.local().state().isHere()) answer = new KeptFetchResponse.Whole(0);
+        else if (isCurrent) answer = kept.forFollower(ask.ask(), max);
+        else answer = kept.after(ask.ask(), max, false);
         if (answer instanceof KeptFetchResponse.Piece piece)
             parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
         context.send(from, new Kept(parts.store().remembered().term(), ask.link(), answer));

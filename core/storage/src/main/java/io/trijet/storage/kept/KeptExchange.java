@@ -111,10 +111,18 @@ public final class KeptExchange {
 
     /// What comes next: a file, at most `maxBytes` of it, if there is one. `isCurrent`: no log is more recent.
     public KeptFetchResponse after(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
-        // A record beyond the end of the log that the other member copies belongs to a lost history.
-        boolean isCopied = isCurrent && ask.until() <= log.writtenEnd();
-        boolean canReport = !isIncomplete() && (isCopied || ask.point().record() < log.writtenEnd());
-        if (!canReport) return new KeptFetchResponse.Whole(0);
+        if (ask.point().record() >= log.writtenEnd()) return new KeptFetchResponse.Whole(0);
+        return next(ask, maxBytes, isCurrent);
+    }
+
+    /// Like [#after], for a member that copies this log and knows no later term. Only then does a record beyond the
+    /// end of this log belong to a lost history.
+    public KeptFetchResponse forFollower(KeptFetchRequest ask, int maxBytes) throws IOException {
+        return ask.until() <= log.writtenEnd() ? next(ask, maxBytes, true) : after(ask, maxBytes, true);
+    }
+
+    private KeptFetchResponse next(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
+        if (isIncomplete()) return new KeptFetchResponse.Whole(0);
         if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptFetchResponse.Whole(0);
         if (!isKnown(ask.point()))
             return isDamagedAt(ask.point().record()) ? new KeptFetchResponse.Whole(0) : new KeptFetchResponse.Unknown();
