@@ -280,6 +280,8 @@ final class SimulatedMirror {
         public void note(String text) {
             lastWords = text;
             notes.add(text);
+            if (text.contains("does not store the queue mapping") && text.contains("max-key-values"))
+                history.mappingRejected(source.name());
         }
 
         @Override

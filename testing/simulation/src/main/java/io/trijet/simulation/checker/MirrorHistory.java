@@ -3,8 +3,10 @@ package io.trijet.simulation.checker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// What happened at two sites, for `MirrorKeepsAll`. Times are the world's, as epoch milliseconds.
 public final class MirrorHistory {
@@ -25,6 +27,7 @@ public final class MirrorHistory {
     private final List<Sent> sent = new ArrayList<>();
     private final List<Reported> reported = new ArrayList<>();
     private final List<Finished> finished = new ArrayList<>();
+    private final Set<String> withoutStoredMapping = new HashSet<>();
 
     /// Each id is sent once.
     public void sending(String site, String id) {
@@ -41,6 +44,15 @@ public final class MirrorHistory {
 
     public void add(Finished one) {
         finished.add(one);
+    }
+
+    /// A mirror from `site` warned that the destination has no room for its queue mapping.
+    public void mappingRejected(String site) {
+        withoutStoredMapping.add(site);
+    }
+
+    boolean mayRemap(String site) {
+        return withoutStoredMapping.contains(site);
     }
 
     boolean isFrom(String site, String id) {

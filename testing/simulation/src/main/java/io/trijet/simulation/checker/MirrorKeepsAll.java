@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Checks the messages that were sent to one site, once a mirror has copied them all to the other:
 ///
 /// - Each is at the other site, unchanged, and none was mirrored back.
-/// - The first copies of a queue's messages are in one queue, in order.
+/// - The first copies of a queue's messages are in order, and in one queue unless the mapping could not be stored.
 /// - The mirror never reported a smaller backlog or lag than the true one.
 /// - A mirror that exited successfully had copied everything that was acknowledged before it started.
 public final class MirrorKeepsAll {
@@ -68,11 +68,15 @@ public final class MirrorKeepsAll {
             if (!copy.content().equals(original.content()))
                 report("a copy is as its original", copy + " is of " + original);
             var before = last.put(original.queue(), copy);
-            if (before != null && !(before.queue().equals(copy.queue()) && before.offset() < copy.offset()))
+            if (before != null && !follows(copy, before))
                 report(
                         "a mirror keeps the order of a queue",
                         "of " + original.queue() + " at " + site + ", " + copy + " does not follow " + before);
         }
+    }
+
+    private boolean follows(MirrorHistory.Stored copy, MirrorHistory.Stored before) {
+        return before.queue().equals(copy.queue()) ? before.offset() < copy.offset() : history.mayRemap(site);
     }
 
     private void checkLag(MirrorHistory.Reported reported, List<MirrorHistory.Sent> acknowledged) {
