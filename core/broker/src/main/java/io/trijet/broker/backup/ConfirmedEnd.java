@@ -16,7 +16,7 @@ public sealed interface ConfirmedEnd {
     /// The leader's safe end, after it has confirmed that it leads.
     record At(long position) implements ConfirmedEnd {}
 
-    /// No leader has answered.
+    /// No leader has answered, or it does not know yet what was acknowledged before its term.
     record NoLeader() implements ConfirmedEnd {}
 
     /// The leader may have a version that cannot be asked.
@@ -39,6 +39,8 @@ public sealed interface ConfirmedEnd {
                         Response.NO_BODY,
                         node.config().own().broker(),
                         answer -> whenKnown.accept(answer.filter(frame -> frame.code() == ResponseCode.SUCCESS)
+                                // The field is missing below feature level 5.
+                                .filter(frame -> !"false".equals(frame.fields().get("termSafe")))
                                 .map(frame -> frame.fields().get("position"))
                                 .<ConfirmedEnd>map(position -> new At(Long.parseLong(position)))
                                 .orElseGet(NoLeader::new)));

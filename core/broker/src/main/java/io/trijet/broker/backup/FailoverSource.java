@@ -66,7 +66,7 @@ public final class FailoverSource implements ClusterSource {
             case ConfirmedEnd.Unsupported() -> OptionalLong.empty();
             case ConfirmedEnd.NoLeader() ->
                 throw new IOException(node.address() + " cannot reach a leader of " + shard
-                        + ", so it may lack acknowledged messages: start the nodes"
+                        + " that can commit, so it may lack acknowledged messages: start the nodes"
                         + " that are down, or copy what it has with --without-leader");
         });
     }

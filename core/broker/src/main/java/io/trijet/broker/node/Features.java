@@ -39,7 +39,10 @@ final class Features {
         features.addAll(ofTransactions(services));
         features.addAll(ofTimers(services));
         features.addAll(AdminFeatures.of(services));
-        features.add(new ReadIndexHandler(services.replication()));
+        features.add(new ReadIndexHandler(
+                services.replication(),
+                services.leadership(),
+                services.node().cluster().level()));
         if (context.isFirst()) features.addAll(ClusterFeatures.of(services, deletions));
         else features.add(new DeletedStateCleaner(context, state.topics(), state.changes()));
         features.addAll(ConsumerFeatures.of(services, groups, sends, deletions));

@@ -52,6 +52,33 @@ final class BackupSourceTest {
     }
 
     @Test
+    void a_restarted_sync_leader_confirms_no_end_until_its_replica_returns() {
+        var pair = ConsumerWorld.of(ReplicationMode.SYNC, 2);
+        pair.createTopic("orders", 1);
+        pair.send("orders", 0, "an acknowledged order");
+        var leader = pair.node(0);
+        // It leads only after it has heard from the replica, which dies before it stores the new term.
+        pair.node(1).machine().disk().fsyncTakes(ConsumerWorld.SECOND, 2 * ConsumerWorld.SECOND);
+        leader.cutPower();
+        leader.start();
+        assertThat(pair.world.runUntil(leader::leads, 60 * ConsumerWorld.SECOND))
+                .isTrue();
+        pair.node(1).kill();
+
+        var ends = new ArrayList<ConfirmedEnd>();
+        ConfirmedEnd.ask(leader.broker(), ConsumerWorld.SHARD, ends::add);
+        pair.world.runFor(10 * ConsumerWorld.SECOND);
+        assertThat(ends).containsExactly(new ConfirmedEnd.NoLeader());
+
+        pair.node(1).machine().disk().fsyncTakes(ConsumerWorld.MILLI, 2 * ConsumerWorld.MILLI);
+        pair.node(1).start();
+        pair.world.runFor(10 * ConsumerWorld.SECOND);
+        ConfirmedEnd.ask(leader.broker(), ConsumerWorld.SHARD, ends::add);
+        pair.settle();
+        assertThat(ends.getLast()).isInstanceOf(ConfirmedEnd.At.class);
+    }
+
+    @Test
     void a_damaged_record_is_not_given_to_a_backup() throws Exception {
         assertThat(follower.rot("the first order")).isTrue();
 
