@@ -4,6 +4,7 @@ package io.trijet.simulation;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.world.SimulatedNode;
 import java.io.IOException;
 import java.util.List;
 
@@ -57,6 +58,8 @@ final class FloodScenario {
         }
         stage.await("every send of a flood ends", () -> remoting.isIdle() && grpc.isIdle());
         faults.repair();
+        var machines = cluster.members().stream().map(SimulatedMember::machine).toList();
+        stage.await("stalled event loops run again", () -> machines.stream().noneMatch(SimulatedNode::isStalled));
         stage.await(
                 "stopping nodes have stopped", () -> cluster.members().stream().noneMatch(SimulatedMember::isLeaving));
         return !hasFaults && stage.count(ReplicationMetric.TERMS_OPENED) == termCount;

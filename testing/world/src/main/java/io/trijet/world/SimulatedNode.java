@@ -131,6 +131,11 @@ public final class SimulatedNode {
         if (isUp()) loops.get(Math.floorMod(number, loops.size())).stallUntil(untilNanos);
     }
 
+    /// True until every stall of an event loop has ended.
+    public boolean isStalled() {
+        return isUp() && loops.stream().anyMatch(loop -> loop.busyUntilNanos() > world.nanos());
+    }
+
     /// Registers a callback that gets the end of each hang of a disk call, which blocks the whole process.
     public void whenHung(LongConsumer changed) {
         whenHung = changed;
