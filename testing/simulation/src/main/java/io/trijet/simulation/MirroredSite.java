@@ -45,6 +45,7 @@ final class MirroredSite {
     private final FaultInjector faults;
     private final SortedSet<QueueId> queues = new TreeSet<>();
     private TopicSetup setup;
+    private boolean isSizedByOperator;
 
     /// `mirrors` are the machines of the mirrors.
     MirroredSite(String name, SimulatedCluster cluster, List<NodeId> mirrors) {
@@ -67,7 +68,7 @@ final class MirroredSite {
         return cluster;
     }
 
-    /// All that a route has named so far.
+    /// The queues that routes have named so far.
     List<QueueId> queues() {
         return List.copyOf(queues);
     }
@@ -101,16 +102,24 @@ final class MirroredSite {
                 Fields.of("topic", TOPIC, "acceptStandardJsonOnly", "true"),
                 answer -> {
                     if (isSuccess(answer))
-                        for (var counts : TopicRoute.fromJson(
-                                        Json.read(answer.orElseThrow().body()))
-                                .queues())
-                            for (int id = 0; id < counts.readQueues(); id++)
-                                queues.add(new QueueId(counts.brokerName(), TOPIC, id));
+                        learn(TopicRoute.fromJson(Json.read(answer.orElseThrow().body())));
                     world.after(2 * AGAIN_NANOS, this::pollRoute);
                 });
     }
 
+    /// A route can show a creation that is not committed. If a crash loses it, a producer may create the topic with
+    /// fewer queues. The operator repeats a change until it is acknowledged, so those queues must stay.
+    private void learn(TopicRoute route) {
+        for (var counts : route.queues()) {
+            var broker = counts.brokerName();
+            if (!isSizedByOperator)
+                queues.removeIf(queue -> queue.broker().equals(broker) && queue.queueId() >= counts.readQueues());
+            for (int id = 0; id < counts.readQueues(); id++) queues.add(new QueueId(broker, TOPIC, id));
+        }
+    }
+
     void create(int queueCount, Stream<GroupConfig> groups) {
+        isSizedByOperator = true;
         setup = new TopicSetup(client, List.of(TOPIC), "", queueCount, groups);
         setup.start();
         demand("the topic is created", () -> setup.isDone() && !queues.isEmpty());
@@ -124,6 +133,7 @@ final class MirroredSite {
     /// Gives the topic one more queue, unless the last change is still under way.
     void grow() {
         if (!setup.isDone()) return;
+        isSizedByOperator = true;
         int count = 1 + queues.stream().mapToInt(QueueId::queueId).max().orElseThrow();
         setup = new TopicSetup(client, List.of(TOPIC), "", count + 1, Stream.empty());
         setup.start();
