@@ -9,6 +9,7 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A small cluster for one directed test: what happens is told step by step, and each step runs until it has
 /// an end.
@@ -111,7 +113,8 @@ final class Scene {
         for (var member : cluster.members()) member.replicas().readsPublished(true);
         cluster.start();
         until("the cluster forms", () -> cluster.leader().isPresent());
-        var setup = new TopicSetup(client, TOPIC, 1, List.of("group", "readers"));
+        var groups = Stream.of("group", "readers").map(GroupConfig::named);
+        var setup = new TopicSetup(client, List.of(TOPIC), plan.keeping().topicAttributes(), 1, groups);
         setup.start();
         until("topic and groups are created", setup::isDone);
         until(

@@ -50,4 +50,7 @@ public interface ClusterSource {
 
     /// The youngest checkpoint. Waits for a node that has one.
     State state(String shard) throws IOException;
+
+    /// Sends the next request to the node with this index first. Returns false if there is no such node.
+    boolean preferNode(int index);
 }

@@ -105,6 +105,13 @@ public final class FailoverSource implements ClusterSource {
                 .orElseThrow(() -> new IOException(node.address() + " has no checkpoint of " + shard + " yet")));
     }
 
+    @Override
+    public boolean preferNode(int index) {
+        if (index >= nodes.size()) return false;
+        current = index;
+        return true;
+    }
+
     private <T> T ask(Request<T> request) throws IOException {
         long deadline = patience.clock.nanos() + patience.limit.toNanos();
         var reasons = new TreeSet<String>();

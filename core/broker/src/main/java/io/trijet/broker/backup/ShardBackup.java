@@ -4,15 +4,21 @@ package io.trijet.broker.backup;
 import io.trijet.broker.backup.ClusterSource.Extent;
 import io.trijet.broker.backup.ClusterSource.State;
 import io.trijet.consensus.Generation;
+import io.trijet.shard.state.StateChangeCodec;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.index.TopicStarts;
+import io.trijet.storage.kept.ArchivedFile;
 import io.trijet.storage.kept.KeptBackup;
 import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordKind;
+import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /// Brings one shard's part of a backup directory up to date: its log, its kept files and a broker state.
 ///
@@ -23,6 +29,8 @@ final class ShardBackup {
     /// Retention may overtake a first backup while its kept files are copied. Each round has fewer files left to
     /// copy.
     private static final int MAX_ROUNDS = 10;
+
+    private static final int READ_BYTES = 1 << 20;
 
     private final ClusterSource source;
     private final BackupDirectory directory;
@@ -50,23 +58,56 @@ final class ShardBackup {
         long start = continueLog(0);
         // A log from 0 on says everything.
         if (start == 0) return done(start, OptionalLong.empty(), List.of());
-        for (int round = 0; round < MAX_ROUNDS; round++) {
+        int nodesTried = 0;
+        for (int round = 0; round < MAX_ROUNDS + nodesTried; round++) {
             var before = log.startPoint();
             kept.copy(ask -> source.kept(shard, ask), start, bytes -> progress.kept(shard, bytes));
             var state = source.state(shard);
             long next = continueLog(Math.max(kept.end(), state.position()));
-            if (log.startPoint().equals(before) && state.position() >= before.position()) return done(start, state);
+            if (log.startPoint().equals(before) && state.position() >= before.position()) {
+                if (reconcileKept(state)) return done(start, state);
+                if (!source.preferNode(nodesTried++)) throw unlistedIndex();
+            }
             start = next;
         }
         throw new IOException("retention deletes the log of " + shard + " faster than this backup copies it");
     }
 
+    private IOException unlistedIndex() {
+        return new IOException("no known archive object holds some messages of " + shard
+                + ": list all nodes in --url, and check their /health/ready for damage");
+    }
+
+    /// Drops the kept files that a restored cluster would not serve. Returns false if files must be copied again:
+    /// after a lossy failover, the former leader can have the index of an object that the log no longer names.
+    private boolean reconcileKept(State state) throws IOException {
+        if (kept.numbers().isEmpty()) return true;
+        var snapshot = StateSnapshot.restore(state.bytes());
+        kept.dropUnserved(TopicStarts.in(snapshot.nextOffsets()), snapshot.logStart());
+        if (kept.archivedBytes() == 0) return true;
+
+        var listed = new TreeMap<>(snapshot.state().archived());
+        for (var file : archivedSince(state.position())) listed.put(file.to(), file);
+        return !kept.dropFromFirstUnlisted(listed);
+    }
+
+    private List<ArchivedFile> archivedSince(long from) throws IOException {
+        log.fsync();
+        var files = new ArrayList<ArchivedFile>();
+        long end = log.last().position();
+        for (long position = from; position < end; ) {
+            var records = log.read(position, READ_BYTES);
+            var reader = RecordReader.trusting(records, position);
+            while (reader.next())
+                if (reader.kind() == RecordKind.STATE)
+                    StateChangeCodec.archivedFile(reader.payload()).ifPresent(files::add);
+            position += records.byteSize();
+        }
+        return files;
+    }
+
     private BackupManifest.Shard done(long start, State state) throws IOException {
         directory.save(number, state);
-        if (!kept.numbers().isEmpty()) {
-            var snapshot = StateSnapshot.restore(state.bytes());
-            kept.dropUnserved(TopicStarts.in(snapshot.nextOffsets()), snapshot.logStart());
-        }
         if (kept.archivedBytes() > 0)
             progress.note(Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard
                     + " are in the archive only: a restore needs the archive,"

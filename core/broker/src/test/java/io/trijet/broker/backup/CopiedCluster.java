@@ -122,6 +122,11 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     }
 
     @Override
+    public boolean preferNode(int index) {
+        return index == 0;
+    }
+
+    @Override
     public void close() throws IOException {
         log.close();
     }

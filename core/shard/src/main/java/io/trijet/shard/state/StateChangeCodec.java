@@ -175,6 +175,12 @@ public final class StateChangeCodec {
         };
     }
 
+    /// The file that a change lists as archived. Empty for other changes, which are not decoded.
+    public static Optional<ArchivedFile> archivedFile(MemorySegment bytes) {
+        var in = new StateReader(bytes);
+        return in.int8() == FILE_ARCHIVED ? Optional.of(file(in)) : Optional.empty();
+    }
+
     private static StateChange change(StateReader in) {
         int code = in.int8();
         return switch (code) {

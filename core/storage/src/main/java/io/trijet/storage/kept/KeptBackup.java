@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
@@ -218,7 +219,11 @@ public final class KeptBackup {
 
     /// Leaves out all files: they are of a history that the cluster gave up.
     public void clear() throws IOException {
-        while (!files.isEmpty()) remove(files.getLast());
+        truncate(0);
+    }
+
+    private void truncate(int count) throws IOException {
+        while (files.size() > count) remove(files.getLast());
         disk.fsyncNames();
     }
 
@@ -227,6 +232,20 @@ public final class KeptBackup {
     public void dropUnserved(SortedMap<String, Long> starts, long logStart) throws IOException {
         for (var file : List.copyOf(files))
             if (file.to() <= logStart && !KeptMessages.isServed(file, starts)) remove(file);
+    }
+
+    /// Finds the first file that is only an index and whose range is in none of the `listed` objects, which are
+    /// keyed by their end. Leaves it out with all later files, so that `copy` fetches them again. Returns false if
+    /// there is no such file.
+    public boolean dropFromFirstUnlisted(NavigableMap<Long, ArchivedFile> listed) throws IOException {
+        for (int i = 0; i < files.size(); i++) {
+            var file = files.get(i);
+            var object = listed.ceilingEntry(file.to());
+            if (!file.isArchived() || (object != null && object.getValue().from() <= file.from())) continue;
+            truncate(i);
+            return true;
+        }
+        return false;
     }
 
     /// Deletes the files of a shard's directory that a complete backup does not name.
