@@ -23,7 +23,7 @@
     <module>core/protocol</module>
     <module>node/watchdog</module>
     <module>node/http</module>
-    <module>cli/api</module>
+    <module>node/api</module>
     <module>core/grpc</module>
     <module>core/storage</module>
     <module>core/consensus</module>
@@ -35,10 +35,10 @@
     <module>node/runtime</module>
     <module>node/config</module>
     <module>node/entrance</module>
-    <module>cli/offline</module>
+    <module>node/offline</module>
     <module>node/server</module>
     <module>cli/tools</module>
-    <module>testing/harness</module>
+    <module>lab/harness</module>
     <module>lab/lab</module>
     <module>testing/simulation</module>
     <module>testing/fuzz</module>

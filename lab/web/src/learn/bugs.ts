@@ -32,7 +32,7 @@ export const BUGS: readonly BugMission[] = [
     places: [
       { path: 'core/consensus/src/main/java/io/trijet/consensus/Quorum.java', what: 'the position up to which a majority has the log' },
       { path: 'core/replication/src/main/java/io/trijet/replication/mode/RaftReplication.java', what: 'when a message is acknowledged' },
-      { path: 'testing/harness/src/main/java/io/trijet/harness/compare/DiskLoss.java', what: 'how the disk is lost in this test' },
+      { path: 'lab/harness/src/main/java/io/trijet/harness/compare/DiskLoss.java', what: 'how the disk is lost in this test' },
     ],
     papers: [{ ...RAFT, section: '§5.3', says: 'an entry counts once a majority has it' }],
   },
@@ -48,7 +48,7 @@ export const BUGS: readonly BugMission[] = [
     places: [
       { path: 'core/storage/src/main/java/io/trijet/storage/FsyncRounds.java', what: 'group commit: one fsync for many sends, whose responses wait for it' },
       { path: 'core/storage/src/main/java/io/trijet/storage/CommitLog.java', what: 'where a message is written' },
-      { path: 'testing/harness/src/main/java/io/trijet/harness/bug/PowerCut.java', what: 'how the power cut is modelled' },
+      { path: 'lab/harness/src/main/java/io/trijet/harness/bug/PowerCut.java', what: 'how the power cut is modelled' },
     ],
     papers: [{ ...FILE_SYSTEMS, section: '', says: 'what file systems keep of writes without fsync after a crash, and what programs wrongly rely on' }],
   },
@@ -62,7 +62,7 @@ export const BUGS: readonly BugMission[] = [
     places: [
       { path: 'core/replication/src/main/java/io/trijet/replication/detector/FailureDetector.java', what: 'decides from missing heartbeats that a node is down' },
       { path: 'node/watchdog/src/main/java/io/trijet/watchdog/Watchdog.java', what: 'kills a hung node, so that its connections break and clients notice' },
-      { path: 'testing/harness/src/main/java/io/trijet/harness/fault/ProcessFaults.java', what: 'how the node is made to hang (SIGSTOP)' },
+      { path: 'lab/harness/src/main/java/io/trijet/harness/fault/ProcessFaults.java', what: 'how the node is made to hang (SIGSTOP)' },
     ],
     papers: [{ ...GRAY_FAILURE, section: '', says: 'a component that fails looks different to different observers' }],
   },
@@ -93,7 +93,7 @@ export const BUGS: readonly BugMission[] = [
     places: [
       { path: 'core/consensus/src/main/java/io/trijet/consensus/Leader.java', what: 'a leader that loses contact with a majority steps down' },
       { path: 'core/broker/src/main/java/io/trijet/broker/admission/AdmissionControl.java', what: 'a node without a quorum rejects clients' },
-      { path: 'testing/harness/src/main/java/io/trijet/harness/compare/SplitBrain.java', what: 'how both sides are written to' },
+      { path: 'lab/harness/src/main/java/io/trijet/harness/compare/SplitBrain.java', what: 'how both sides are written to' },
     ],
     papers: [
       { ...RAFT, section: '§5.2', says: 'at most one leader in a term, because a member votes once' },

@@ -54,7 +54,7 @@ describe('missions', () => {
   });
 
   test('the five bugs are those that the lab shows', () => {
-    const source = readFileSync(join(ROOT, 'testing/harness/src/main/java/io/trijet/harness/bug/Bug.java'), 'utf8');
+    const source = readFileSync(join(ROOT, 'lab/harness/src/main/java/io/trijet/harness/bug/Bug.java'), 'utf8');
     const shown = [...source.matchAll(/new Lesson\(\s*"([^"]+)"/g)].map(([, title], index) => `Bug ${index + 1}: ${title}`);
     expect(MISSIONS.filter(isBug).map(({ bug, title }) => [bug, title])).toEqual(shown.map((title, index) => [index + 1, title]));
   });

@@ -33,7 +33,7 @@ class KeysInMessagesTest {
             "node/config",
             "node/entrance",
             "node/server",
-            "cli/offline");
+            "node/offline");
 
     private static final Set<String> KEYS = Keys.all().stream().map(Key::name).collect(Collectors.toSet());
 
