@@ -28,7 +28,10 @@
     <module>core/storage</module>
     <module>core/consensus</module>
     <module>core/replication</module>
+    <module>core/cluster</module>
     <module>core/shard</module>
+    <module>core/dispatch</module>
+    <module>core/controller</module>
     <module>core/broker</module>
     <module>core/session</module>
     <module>core/mirror</module>
@@ -101,7 +104,10 @@
       <dependency><groupId>io.trijet</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>consensus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>replication</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>dispatch</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>controller</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>mirror</artifactId><version>${project.version}</version></dependency>

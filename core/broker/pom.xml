@@ -6,7 +6,7 @@
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>broker</artifactId>
   <dependencies>
-    <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>controller</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>environment</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>storage</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>replication</artifactId></dependency>

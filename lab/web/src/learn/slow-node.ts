@@ -40,7 +40,7 @@ export const SLOW_NODE: ClusterMission = {
   places: [
     { path: 'core/replication/src/main/java/io/trijet/replication/site/SlowRule.java', what: 'when a node counts as slow compared with the others' },
     { path: 'core/replication/src/main/java/io/trijet/replication/site/SlowVerdict.java', what: 'why leadership does not flap' },
-    { path: 'core/shard/src/main/java/io/trijet/shard/route/ClientMoves.java', what: 'how clients leave it without a failed send' },
+    { path: 'core/dispatch/src/main/java/io/trijet/dispatch/route/ClientMoves.java', what: 'how clients leave it without a failed send' },
   ],
   papers: [{ ...GRAY_FAILURE, section: '', says: 'a part is unhealthy for its users while the failure detector sees nothing' }],
 };

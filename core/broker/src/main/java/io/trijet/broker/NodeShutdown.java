@@ -3,8 +3,8 @@ package io.trijet.broker;
 
 import io.trijet.broker.node.NodeParts;
 import io.trijet.broker.node.NodeReplicas;
+import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.replication.detector.FailureDetector;
-import io.trijet.shard.forward.Forwarder;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -3,6 +3,11 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.UserSecrets;
+import io.trijet.dispatch.access.AccessControl;
 import io.trijet.environment.Address;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
@@ -28,11 +33,6 @@ import io.trijet.protocol.name.Language;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.access.AccessControl;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.UserSecrets;
 import io.trijet.shard.request.CloseListeners;
 import io.trijet.shard.request.PendingResult;
 import io.trijet.shard.request.Principal;

@@ -3,6 +3,9 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.access.Acl;
@@ -14,9 +17,6 @@ import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.json.Json;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.UserSecrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.Frame;
@@ -12,7 +13,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.request.InternalConnection;
-import io.trijet.shard.route.RequestRouter;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.ref.WeakReference;

@@ -4,11 +4,11 @@ package io.trijet.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeList;
 import io.trijet.world.SimulatedNode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
-import io.trijet.broker.forming.InitialMembers;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.forming.InitialMembers;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
@@ -23,10 +27,6 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.StorageConfig;
 import io.trijet.world.OlderMember;
 import io.trijet.world.SimulatedLane;

@@ -9,6 +9,8 @@ import static io.trijet.broker.ConsumerWorld.pull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld.Node;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -19,8 +21,6 @@ import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.protocol.json.Json;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.Limit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

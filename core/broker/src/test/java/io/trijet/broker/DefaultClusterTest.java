@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -25,7 +26,6 @@ import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.Command.Scope;
@@ -10,7 +11,6 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

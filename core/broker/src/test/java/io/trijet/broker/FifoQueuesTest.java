@@ -3,6 +3,8 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.AddedShard.Stage;
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
@@ -20,8 +22,6 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.AddedShard.Stage;
-import io.trijet.shard.config.NodeList;
 import io.trijet.shard.topic.FifoQueues;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -3,6 +3,8 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.dispatch.overload.ClientWindow;
+import io.trijet.dispatch.overload.SendBacklog;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
@@ -18,8 +20,6 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.overload.ClientWindow;
-import io.trijet.shard.overload.SendBacklog;
 import io.trijet.world.SimulatedLane;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;

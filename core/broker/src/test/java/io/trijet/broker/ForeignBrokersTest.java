@@ -3,6 +3,9 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NameServerSettings;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -18,9 +21,6 @@ import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NameServerSettings;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
@@ -13,7 +14,6 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeList;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,6 +4,7 @@ package io.trijet.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.trijet.cluster.config.AutoCreation;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -15,7 +16,6 @@ import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.AutoCreation;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,9 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -13,9 +16,6 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.TransactionLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import java.time.Duration;

@@ -3,15 +3,15 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.member.ClusterJoining;
-import io.trijet.broker.member.JoinRequests;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.config.NodeList.Listed;
+import io.trijet.cluster.config.NodeList.Role;
+import io.trijet.controller.member.ClusterJoining;
+import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeList;
-import io.trijet.shard.config.NodeList.Listed;
-import io.trijet.shard.config.NodeList.Role;
 import io.trijet.world.LinkQuality;
 import io.trijet.world.SimulatedNode;
 import java.time.Duration;

@@ -3,6 +3,8 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryShare;
 import io.trijet.replication.PromoteOutcome;
@@ -10,8 +12,6 @@ import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.LinkQuality;

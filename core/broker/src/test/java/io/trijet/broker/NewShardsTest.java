@@ -3,6 +3,11 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.AddedShard.Stage;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
@@ -13,11 +18,6 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.AddedShard.Stage;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,9 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NameServerSettings;
+import io.trijet.cluster.config.PublicAddress;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -15,9 +18,6 @@ import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.NameServerSettings;
-import io.trijet.shard.config.PublicAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

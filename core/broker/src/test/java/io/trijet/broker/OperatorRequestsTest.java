@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePage.Start;
+import io.trijet.cluster.activity.Backlogs;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -21,7 +22,6 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.activity.Backlogs;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.overload.InFlightLimit;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.Frame;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.overload.InFlightLimit;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Optional;

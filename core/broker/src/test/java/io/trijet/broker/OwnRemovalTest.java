@@ -3,12 +3,12 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.config.NodeList.Role;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeList;
-import io.trijet.shard.config.NodeList.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,8 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
@@ -16,8 +18,6 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
 import io.trijet.world.SimulatedLane;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;

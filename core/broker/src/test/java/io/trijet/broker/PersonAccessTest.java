@@ -3,6 +3,9 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.access.Acl;
@@ -11,9 +14,6 @@ import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.UserSecrets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -15,6 +14,7 @@ import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.shard.view.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,15 +3,15 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,12 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.TransactionLimits;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -22,12 +28,6 @@ import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.TransactionLimits;
-import io.trijet.shard.config.UserSecrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,8 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld.Node;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.quota.QuotaViolations;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -18,8 +20,6 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.world.LinkQuality;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;

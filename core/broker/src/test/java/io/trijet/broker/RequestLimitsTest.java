@@ -4,11 +4,11 @@ package io.trijet.broker;
 import static io.trijet.environment.MemoryBudget.DEFAULT_HEAP_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.BatchAck;
-import io.trijet.shard.BrokerMetric;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.BitSet;

@@ -3,7 +3,6 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -26,6 +25,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.ArrayList;

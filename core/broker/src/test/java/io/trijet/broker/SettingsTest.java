@@ -3,6 +3,10 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -19,10 +23,6 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.UserSecrets;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ package io.trijet.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.view.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

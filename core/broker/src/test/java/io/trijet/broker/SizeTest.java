@@ -4,13 +4,13 @@ package io.trijet.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;

@@ -6,6 +6,7 @@ import static io.trijet.broker.StateClient.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -15,7 +16,6 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,12 +3,12 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

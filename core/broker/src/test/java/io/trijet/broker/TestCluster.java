@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
-import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.node.ReplicationOpener;
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.forming.InitialMembers;
 import io.trijet.environment.Address;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
@@ -13,9 +15,7 @@ import io.trijet.replication.Replication;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.log.ReplicationParts;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.StorageConfig;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig.Settings;
-import io.trijet.shard.config.SettingsReader;
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig.Settings;
+import io.trijet.cluster.config.SettingsReader;
 import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.Arrays;

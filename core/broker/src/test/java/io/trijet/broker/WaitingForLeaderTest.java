@@ -3,7 +3,10 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -12,10 +15,7 @@ import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,10 @@
 package io.trijet.session;
 
 import com.google.protobuf.Message;
-import io.trijet.broker.group.NewGroupRule;
 import io.trijet.broker.node.NodeParts;
+import io.trijet.cluster.config.DelayLimits;
+import io.trijet.controller.group.NewGroupRule;
+import io.trijet.dispatch.access.AccessControl;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.health.HealthCheckRequest;
 import io.trijet.grpc.reflection.ServerReflectionRequest;
@@ -48,9 +50,7 @@ import io.trijet.session.send.Recalling;
 import io.trijet.session.send.SendQueues;
 import io.trijet.session.standard.HealthChecks;
 import io.trijet.session.standard.Schema;
-import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.state.Catalog;
-import io.trijet.shard.timer.DelayLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -7,6 +7,8 @@ import static io.trijet.session.TestClient.receivingSimply;
 import static io.trijet.session.TestClient.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
@@ -17,8 +19,6 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,9 +5,9 @@ import static io.trijet.session.SimulatedGrpcCluster.BROKER;
 import static io.trijet.session.SimulatedGrpcCluster.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.NodeId;
 import io.trijet.session.call.Times;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,6 +7,7 @@ import static io.trijet.session.TestClient.receivingSimply;
 import static io.trijet.session.TestClient.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
@@ -14,7 +15,6 @@ import io.trijet.grpc.wire.QueryAssignmentRequest;
 import io.trijet.grpc.wire.QueryAssignmentResponse;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.session.call.Times;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import static io.trijet.session.TestClient.GROUP;
 import static io.trijet.session.TestClient.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.MessageType;
 import io.trijet.grpc.wire.Publishing;
@@ -16,7 +17,6 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.config.TransactionLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.trijet.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,11 +5,11 @@ import static io.trijet.session.SimulatedGrpcCluster.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.SendMessageResponse;
 import io.trijet.session.call.Times;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

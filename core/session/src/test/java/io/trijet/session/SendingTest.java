@@ -8,6 +8,7 @@ import static io.trijet.session.TestClient.receivingSimply;
 import static io.trijet.session.TestClient.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.EndTransactionRequest;
 import io.trijet.grpc.wire.EndTransactionResponse;
@@ -27,7 +28,6 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

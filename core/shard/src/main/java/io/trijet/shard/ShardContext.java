@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
@@ -10,7 +11,6 @@ import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
-import io.trijet.shard.config.NodeConfig;
 
 /// Identity of one shard, and the environment and lane that it runs in.
 ///

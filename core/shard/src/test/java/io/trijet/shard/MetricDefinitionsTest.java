@@ -3,6 +3,7 @@ package io.trijet.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Metric;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.storage.StorageMetric;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.SecretPlaceholders;
 import io.trijet.protocol.text.BooleanWords;
 import io.trijet.runtime.ClusterSecret;
 import io.trijet.runtime.SecretFile;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.UserSecrets;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

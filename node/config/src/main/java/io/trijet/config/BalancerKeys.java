@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.PublicAddress;
 import io.trijet.protocol.access.AddressRange;
-import io.trijet.shard.config.PublicAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
-import io.trijet.shard.config.LiveSettings.Changes;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.SettingsReader;
+import io.trijet.cluster.config.LiveSettings.Changes;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.SettingsReader;
 import java.util.Map;
 import java.util.SortedMap;
 

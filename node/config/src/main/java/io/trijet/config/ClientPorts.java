@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
-import io.trijet.shard.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.AutoCreation;
+import io.trijet.cluster.config.DelayLimits;
+import io.trijet.cluster.config.NameServerSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.PublicAddress;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.protocol.Limits;
 import io.trijet.replication.ReplicationConfig;
-import io.trijet.shard.config.AutoCreation;
-import io.trijet.shard.config.NameServerSettings;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.PublicAddress;
-import io.trijet.shard.config.TransactionLimits;
-import io.trijet.shard.timer.DelayLimits;
 import io.trijet.storage.DivergedLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.ScrubConfig;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.StateSize;
 import java.util.Optional;
 import java.util.stream.IntStream;

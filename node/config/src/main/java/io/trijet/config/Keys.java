@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.DelayLevels;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.text.BooleanWords;
 import io.trijet.protocol.text.Units;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.timer.DelayLevels;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.text.Units;
 import io.trijet.replication.ReplicationConfig;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeConfig.Member;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationMode;
@@ -8,9 +11,6 @@ import io.trijet.runtime.ClusterSecret;
 import io.trijet.runtime.MemberAddresses;
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.tls.TlsSettings;
-import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeConfig.Member;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

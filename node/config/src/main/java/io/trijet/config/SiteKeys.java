@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.protocol.text.BooleanWords;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.site.SiteSettings;
-import io.trijet.shard.config.NodeList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

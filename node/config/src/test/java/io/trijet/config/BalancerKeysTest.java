@@ -4,8 +4,8 @@ package io.trijet.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.PublicAddress;
 import io.trijet.environment.Address;
-import io.trijet.shard.config.PublicAddress;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.trijet.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.shard.config.NodeConfig;
+import io.trijet.cluster.config.NodeConfig;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

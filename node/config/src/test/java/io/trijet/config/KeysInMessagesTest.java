@@ -28,7 +28,7 @@ class KeysInMessagesTest {
             "core/consensus",
             "core/replication",
             "core/broker",
-            "core/shard",
+            "core/cluster", "core/controller", "core/dispatch", "core/shard",
             "node/runtime",
             "node/config",
             "node/entrance",

@@ -4,8 +4,8 @@ package io.trijet.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.replication.site.SiteSettings;
-import io.trijet.shard.config.Limit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.trijet.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.Limits;
 import io.trijet.runtime.MemberLimits;
 import io.trijet.session.call.Entries;
 import io.trijet.session.call.RequestParser;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ class LimitsPageTest {
     void every_limit_that_a_rejection_names_can_be_set() throws Exception {
         var keys = Keys.all().stream().map(Key::name).toList();
         var named = new TreeSet<String>();
-        for (var module : List.of("shard", "broker"))
+        for (var module : List.of("cluster", "shard", "dispatch", "controller", "broker"))
             try (var sources = Files.walk(Path.of("..", "..", "core", module, "src", "main"))) {
                 for (var source : sources.filter(Files::isRegularFile).toList())
                     Files.readString(source)

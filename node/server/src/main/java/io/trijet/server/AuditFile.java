@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class AuditFile {
     private static final String CHANGES = "audit";
     /// Denials also go to the node's log.
-    private static final String REJECTIONS = "io.trijet.shard.access.AccessLog";
+    private static final String REJECTIONS = "io.trijet.dispatch.access.AccessLog";
 
     private static final FileSize LARGEST = FileSize.valueOf("64MB");
     private static final int DAYS = 90;

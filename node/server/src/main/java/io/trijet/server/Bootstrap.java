@@ -2,17 +2,17 @@
 package io.trijet.server;
 
 import io.trijet.broker.BrokerNode;
-import io.trijet.broker.forming.ClusterForming;
-import io.trijet.broker.member.ClusterJoining;
-import io.trijet.broker.member.JoinRequests;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.forming.ClusterForming;
 import io.trijet.config.ServerConfig;
+import io.trijet.controller.member.ClusterJoining;
+import io.trijet.controller.member.JoinRequests;
 import io.trijet.entrance.http.ListedNodes;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.TcpNetwork;
-import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

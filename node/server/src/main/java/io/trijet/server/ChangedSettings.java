@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
+import io.trijet.cluster.config.LiveSettings.Changes;
 import io.trijet.config.HeapEstimate;
 import io.trijet.config.ServerConfig;
-import io.trijet.shard.config.LiveSettings.Changes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

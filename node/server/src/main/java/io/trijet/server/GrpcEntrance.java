@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import io.trijet.api.answer.ReplicationReport;
 import io.trijet.broker.BrokerNode;
+import io.trijet.cluster.config.Limit;
 import io.trijet.config.ServerConfig;
 import io.trijet.entrance.grpc.GrpcLimits;
 import io.trijet.entrance.grpc.GrpcPort;
@@ -14,7 +15,6 @@ import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.tls.NodeTls;
 import io.trijet.session.MessagingService;
-import io.trijet.shard.config.Limit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

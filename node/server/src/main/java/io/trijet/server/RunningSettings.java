@@ -2,13 +2,13 @@
 package io.trijet.server;
 
 import io.trijet.api.answer.NodeSettings;
+import io.trijet.cluster.config.LiveSettings;
 import io.trijet.config.ChangedConfiguration;
 import io.trijet.config.ConfigException;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.offline.nodes.NodeHttp;
 import io.trijet.offline.nodes.NodeUrl;
-import io.trijet.shard.config.LiveSettings;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,8 @@
 package io.trijet.server;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.trijet.broker.forming.StoredNodes;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.forming.StoredNodes;
 import io.trijet.config.AccessKeys;
 import io.trijet.config.ConfigException;
 import io.trijet.config.Configuration;
@@ -13,7 +14,6 @@ import io.trijet.config.TlsKeys;
 import io.trijet.offline.nodes.NodeUrl;
 import io.trijet.runtime.Exit;
 import io.trijet.runtime.FileDisk;
-import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

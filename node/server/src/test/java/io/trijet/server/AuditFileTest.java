@@ -22,7 +22,7 @@ final class AuditFileTest {
     @AfterEach
     void detach() {
         var log = (LoggerContext) LoggerFactory.getILoggerFactory();
-        for (var name : new String[] {"audit", "io.trijet.shard.access.AccessLog"})
+        for (var name : new String[] {"audit", "io.trijet.dispatch.access.AccessLog"})
             log.getLogger(name).detachAndStopAllAppenders();
         log.getLogger("audit").setAdditive(true);
     }
@@ -32,7 +32,7 @@ final class AuditFileTest {
         var file = directory.resolve("audit.log");
         AuditFile.open(file, LogFormat.TEXT);
         LoggerFactory.getLogger("audit").info("user={} request={}", "ann", "CREATE\nuser=root");
-        LoggerFactory.getLogger("io.trijet.shard.access.AccessLog").warn("denied user={}", "bob");
+        LoggerFactory.getLogger("io.trijet.dispatch.access.AccessLog").warn("denied user={}", "bob");
         LoggerFactory.getLogger("other").warn("something else");
 
         var lines = Files.readAllLines(file);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker;
 
-import io.trijet.broker.forming.InitialMembers;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.forming.InitialMembers;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.NodeId;
@@ -10,9 +12,7 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.Limits;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.InternalConnection;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.storage.StorageConfig;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;

@@ -8,7 +8,7 @@ import io.trijet.broker.backup.ClusterSource.State;
 import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.backup.SourceNode;
 import io.trijet.broker.log.BackupPiece;
-import io.trijet.shard.request.QueryCaller;
+import io.trijet.environment.QueryCaller;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptFetchRequest;
 import io.trijet.storage.kept.KeptFetchResponse;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.config.NodeConfig.Settings;
+import io.trijet.cluster.config.SettingsReader;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationConfig;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.config.NodeConfig.Settings;
-import io.trijet.shard.config.SettingsReader;
-import io.trijet.shard.config.TransactionLimits;
 import io.trijet.storage.DivergedLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.ScrubConfig;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.SnapshotWriter;
+import io.trijet.shard.view.NodeView;
 import io.trijet.simulation.checker.Violation;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.DelayLevels;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
@@ -8,9 +11,6 @@ import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.TransactionLimits;
-import io.trijet.shard.timer.DelayLevels;
 import io.trijet.simulation.checker.QueueId;
 import java.io.IOException;
 import java.time.Duration;

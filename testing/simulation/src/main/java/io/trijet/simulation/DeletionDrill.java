@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.view.NodeView;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;

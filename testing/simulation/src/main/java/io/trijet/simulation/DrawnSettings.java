@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig.Settings;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationConfig;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig.Settings;
 import io.trijet.storage.DivergedLimits;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.IndexConfig;

@@ -2,9 +2,9 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.environment.NodeId;
-import io.trijet.shard.config.NodeList;
-import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SettingsTable;
 import io.trijet.simulation.checker.Allowance;
 import io.trijet.storage.Retention;

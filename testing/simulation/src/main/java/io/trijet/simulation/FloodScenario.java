@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMetric;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.world.SimulatedNode;
 import java.io.IOException;
 import java.util.List;

@@ -2,8 +2,8 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.node.ReplicaProbe;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.NodeId;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.simulation.checker.ClientHistory;
 import io.trijet.storage.Retention;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.node.ReplicaProbe;
-import io.trijet.broker.view.NodeView;
 import io.trijet.replication.Leadership;
+import io.trijet.shard.view.NodeView;
 import java.util.Optional;
 import java.util.function.Function;
 

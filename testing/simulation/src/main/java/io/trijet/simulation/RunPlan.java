@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.world.World;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -2,18 +2,18 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
-import io.trijet.broker.forming.InitialMembers;
-import io.trijet.broker.member.JoinRequests;
-import io.trijet.broker.node.NodesRenumberedException;
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.forming.InitialMembers;
+import io.trijet.controller.member.JoinRequests;
+import io.trijet.controller.member.NodesRenumberedException;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationView;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeList;
+import io.trijet.shard.view.NodeView;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.SimulatedArchive;
 import io.trijet.world.SimulatedLane;

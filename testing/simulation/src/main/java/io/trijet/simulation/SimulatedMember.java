@@ -2,17 +2,17 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
-import io.trijet.broker.forming.StoredNodes;
-import io.trijet.broker.member.ClusterJoining;
-import io.trijet.broker.member.JoinRequests;
 import io.trijet.broker.node.ShardOpener;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.forming.StoredNodes;
+import io.trijet.controller.member.ClusterJoining;
+import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationView;
 import io.trijet.session.MessagingService;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeList;
 import io.trijet.storage.DataDirectory;
 import io.trijet.world.DiskSnapshot;
 import io.trijet.world.NodeDied;

@@ -2,7 +2,7 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
-import io.trijet.shard.config.AddedShard.Stage;
+import io.trijet.cluster.config.AddedShard.Stage;
 import io.trijet.world.World;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.upgrade.UpgradeOutcome;
+import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.world.World;
 import java.util.List;

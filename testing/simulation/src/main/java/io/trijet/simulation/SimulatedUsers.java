@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.UserSecrets;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -9,10 +13,6 @@ import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.UserInfo;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.AccessSettings;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.UserSecrets;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;

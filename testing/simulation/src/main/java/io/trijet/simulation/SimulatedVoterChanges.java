@@ -2,11 +2,11 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationView.VotersView;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeList;
 import io.trijet.world.World;
 import java.util.HashSet;
 import java.util.Map;

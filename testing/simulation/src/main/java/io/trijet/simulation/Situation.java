@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Metric;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.storage.StorageMetric;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.consensus.Generation;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationView;
+import io.trijet.shard.view.NodeView;
 import io.trijet.simulation.checker.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;

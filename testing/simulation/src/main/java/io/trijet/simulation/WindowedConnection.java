@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.dispatch.overload.ClientWindow;
+import io.trijet.dispatch.overload.InFlightLimit;
+import io.trijet.dispatch.overload.SendBacklog;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.MalformedFrameException;
-import io.trijet.shard.overload.ClientWindow;
-import io.trijet.shard.overload.InFlightLimit;
-import io.trijet.shard.overload.SendBacklog;
 import io.trijet.world.SimulatedConnection;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;

@@ -3,8 +3,8 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.SendOutcome;
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.RecoveryOutcome;
 import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationView.VotersView;
-import io.trijet.shard.config.NodeList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
@@ -16,7 +17,6 @@ import io.trijet.replication.RecoveryOutcome;
 import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.storage.Retention;

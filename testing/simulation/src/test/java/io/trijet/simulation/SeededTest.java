@@ -3,9 +3,9 @@ package io.trijet.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.SendOutcome;
 import io.trijet.storage.Retention;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.activity.Backlogs;
+import io.trijet.cluster.activity.NodeEvents;
+import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.dispatch.quota.QuotaViolations;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.GroupActivity;
@@ -9,11 +12,8 @@ import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.body.ShardTotals;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.activity.Backlogs;
-import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.client.SharedMemberships;
-import io.trijet.shard.quota.QuotaViolations;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateMachine;

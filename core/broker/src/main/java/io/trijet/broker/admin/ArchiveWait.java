@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.request.Exchange;
 import io.trijet.storage.record.ArchivedRecordException;
 import java.time.Duration;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.cluster.config.Limit;
+import io.trijet.dispatch.route.ClientAddresses;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.HeapBytes;
@@ -13,12 +15,10 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.config.Limit;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.route.ClientAddresses;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.statistics.DayTrafficSearch;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
@@ -13,9 +13,9 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Replication;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.route.RequestRouter;
 import java.util.Optional;
 import java.util.function.Consumer;
 

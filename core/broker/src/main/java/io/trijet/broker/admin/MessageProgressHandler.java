@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.MessageProgress;
 import io.trijet.protocol.body.MessageProgress.Stage;
 import io.trijet.protocol.name.Names;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.UnacknowledgedMessages;

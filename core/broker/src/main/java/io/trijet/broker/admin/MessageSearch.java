@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -15,6 +14,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.message.MessageFinder;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.route.ClientAddresses;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.HaStatus;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.route.ClientAddresses;
 import io.trijet.shard.statistics.SampledTotal;
 import java.util.ArrayList;
 import java.util.HashMap;

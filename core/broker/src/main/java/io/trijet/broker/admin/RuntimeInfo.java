@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.broker.view.Rejection;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.StoreTimes;
@@ -15,6 +14,7 @@ import io.trijet.shard.statistics.DayTotals;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.transaction.PendingTransactions;
+import io.trijet.shard.view.Rejection;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.record.CorruptRecordException;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admission;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
@@ -8,8 +10,6 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationView.VotersView;
 import io.trijet.replication.detector.FailureDetector;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admission;
 
-import io.trijet.shard.config.AdmissionDelays;
+import io.trijet.cluster.config.AdmissionDelays;
 import java.time.Duration;
 
 /// Decides whether a node accepts clients. Pure.

@@ -2,9 +2,9 @@
 package io.trijet.broker.backup;
 
 import io.trijet.broker.node.NodeDirectory;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Disk;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.DataDirectory;
 import java.io.IOException;
 

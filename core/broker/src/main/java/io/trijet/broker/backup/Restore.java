@@ -3,11 +3,11 @@ package io.trijet.broker.backup;
 
 import io.trijet.broker.backup.BlockingLog.NewRecord;
 import io.trijet.broker.node.NodeDirectory;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.shard.state.StateSnapshot;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
@@ -15,10 +16,9 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.account.ConsumedTopics;
 import io.trijet.shard.account.ShardAccounts;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;

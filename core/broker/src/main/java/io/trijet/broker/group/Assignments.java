@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.client.ClusterClients;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Permission;
@@ -12,7 +12,7 @@ import io.trijet.protocol.body.AssignmentQuery;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.client.ClusterClients;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.topic.ClusterTopics;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
@@ -13,8 +15,6 @@ import io.trijet.protocol.Push;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.RequiredAccess;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientRegistry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

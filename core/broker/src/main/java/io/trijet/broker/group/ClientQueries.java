@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientRegistry;
+import io.trijet.dispatch.client.ClusterClients;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.AdminRequest;
@@ -14,9 +16,7 @@ import io.trijet.protocol.body.GroupMembers;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.ProducerConnections;
 import io.trijet.protocol.body.ProducerTable;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientRegistry;
-import io.trijet.shard.client.ClusterClients;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import java.util.ArrayList;

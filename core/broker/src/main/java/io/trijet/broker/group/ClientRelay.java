@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.access.Signer;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientLocation;
+import io.trijet.dispatch.client.ClusterClients;
+import io.trijet.dispatch.client.SessionConnection;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.RequiredAccess;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.access.Signer;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientLocation;
-import io.trijet.shard.client.ClusterClients;
-import io.trijet.shard.client.SessionConnection;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.RequestHandlers;
 import java.util.List;
 import java.util.function.Consumer;

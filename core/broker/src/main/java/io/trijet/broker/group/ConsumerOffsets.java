@@ -2,6 +2,7 @@
 package io.trijet.broker.group;
 
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
@@ -12,7 +13,6 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.request.Exchange;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueKey;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.GroupConfig;
@@ -12,7 +12,7 @@ import io.trijet.shard.account.DropRecorder;
 import io.trijet.shard.account.UnfinishedDeliveries;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.PendingAppends;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.state.Catalog;

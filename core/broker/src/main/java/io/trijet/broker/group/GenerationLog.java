@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.DropReason;
 import io.trijet.replication.Fork;
@@ -9,6 +8,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.Lineage;
 import io.trijet.shard.state.StateMachine;
 import java.util.Comparator;

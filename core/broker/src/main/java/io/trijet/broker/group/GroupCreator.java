@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.controller.group.NewGroupRule;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.GroupConfig;
@@ -8,9 +12,7 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.Client;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.route.RequestRouter;
 import java.util.List;
 
 /// Creates the groups of a consumer on whichever node it registers: a version 5 client, or one behind a load balancer,

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.dispatch.route.ClientAddresses;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Response;
@@ -13,11 +15,10 @@ import io.trijet.protocol.json.StepwiseEncoder;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.route.ClientAddresses;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.statistics.TrafficStatistics;
 import io.trijet.shard.topic.BrokerTopics;

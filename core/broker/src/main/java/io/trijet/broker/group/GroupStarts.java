@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -9,8 +11,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.ClusterTopics;

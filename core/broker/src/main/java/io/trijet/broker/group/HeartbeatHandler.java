@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.filter.SqlFilter;
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientRegistry;
+import io.trijet.dispatch.client.ClientRegistry.Registration;
+import io.trijet.dispatch.client.ClusterClients;
+import io.trijet.dispatch.client.SessionConnection;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.ConsumerRequest;
@@ -16,16 +22,11 @@ import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.name.ClientVersion;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientRegistry;
-import io.trijet.shard.client.ClientRegistry.Registration;
-import io.trijet.shard.client.ClusterClients;
-import io.trijet.shard.client.SessionConnection;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.view.NodeView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -9,7 +10,7 @@ import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.Exchange;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.ProgressForwarder.OffsetKey;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
@@ -11,10 +13,9 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.PendingReset;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.dispatch.forward.Forwarder;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
@@ -13,7 +14,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.name.Language;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.request.InternalConnection;
 import io.trijet.shard.request.RequestFrames;
 import java.lang.foreign.MemorySegment;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.client.ClientLocation;
+import io.trijet.dispatch.client.ClusterClients;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.protocol.message.MalformedMessageException;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.ClientLocation;
-import io.trijet.shard.client.ClusterClients;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.transaction.HalfMessages;
 import java.lang.foreign.MemorySegment;

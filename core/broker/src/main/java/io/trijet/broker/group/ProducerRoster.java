@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientLocation;
+import io.trijet.dispatch.client.ClusterClients;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientLocation;
-import io.trijet.shard.client.ClusterClients;
 import io.trijet.shard.transaction.HalfMessages;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;

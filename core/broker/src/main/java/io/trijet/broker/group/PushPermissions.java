@@ -7,13 +7,13 @@ import static io.trijet.protocol.RequestPermissions.toTopic;
 import static io.trijet.protocol.access.Action.PUB;
 import static io.trijet.protocol.access.Action.SUB;
 
+import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.client.Client;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.access.AccessControl;
-import io.trijet.shard.client.Client;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.request.ArrivedRequest;
 import java.lang.foreign.MemorySegment;

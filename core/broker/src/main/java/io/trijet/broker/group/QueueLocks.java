@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.LockRenewals.LockKey;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Clock;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.NameRules;
@@ -13,12 +14,11 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;

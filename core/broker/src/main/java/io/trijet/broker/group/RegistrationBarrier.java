@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.SharedMemberships;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
 import java.time.Duration;

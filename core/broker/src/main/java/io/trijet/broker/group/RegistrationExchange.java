@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientRegistry;
+import io.trijet.dispatch.client.RegistrationMemory;
+import io.trijet.dispatch.client.RemoteClients;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.detector.FailureDetector;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientRegistry;
-import io.trijet.shard.client.RegistrationMemory;
-import io.trijet.shard.client.RemoteClients;
-import io.trijet.shard.client.SharedMemberships;
-import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.feature.Feature;
 import java.lang.foreign.MemorySegment;
 import java.util.LinkedHashMap;
 import java.util.List;

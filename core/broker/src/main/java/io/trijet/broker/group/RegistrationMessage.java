@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.dispatch.access.Signer;
+import io.trijet.dispatch.client.Client;
 import io.trijet.environment.Address;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.json.Json;
@@ -8,8 +10,6 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
 import io.trijet.protocol.name.Language;
-import io.trijet.shard.access.Signer;
-import io.trijet.shard.client.Client;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,14 +3,14 @@ package io.trijet.broker.group;
 
 import io.trijet.broker.group.RegistrationMessage.Entry;
 import io.trijet.broker.group.RegistrationMessage.Kind;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.environment.Connection;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.Tunable;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientRegistry;
-import io.trijet.shard.config.NodeConfig;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

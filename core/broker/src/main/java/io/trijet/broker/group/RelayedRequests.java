@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.ClientLocation;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Push;
@@ -17,13 +19,11 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.ClientLocation;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.route.RequestRouter;
 import java.lang.foreign.MemorySegment;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -9,6 +9,7 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueOffsets;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;

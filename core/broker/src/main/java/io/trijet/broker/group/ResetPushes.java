@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueOffsets;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.QueueKey;

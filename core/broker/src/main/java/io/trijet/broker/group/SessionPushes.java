@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.client.Client;
+import io.trijet.dispatch.client.SessionConnection;
+import io.trijet.dispatch.client.SessionConnection.Reply;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.PushToClient;
@@ -13,9 +17,6 @@ import io.trijet.protocol.body.RunningInfo;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.client.Client;
-import io.trijet.shard.client.SessionConnection;
-import io.trijet.shard.client.SessionConnection.Reply;
 import io.trijet.shard.request.RequestGuard;
 import java.util.Objects;
 import java.util.Optional;

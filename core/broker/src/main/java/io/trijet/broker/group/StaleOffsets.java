@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Address;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
@@ -10,8 +10,8 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.RecentForks;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;

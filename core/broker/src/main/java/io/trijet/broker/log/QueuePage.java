@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.storage.index.ConsumeQueues;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.log.QueuePage.Source;
 import io.trijet.broker.log.QueuePage.Start;
 import io.trijet.broker.log.QueuePage.Wanted;
@@ -13,6 +12,7 @@ import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;

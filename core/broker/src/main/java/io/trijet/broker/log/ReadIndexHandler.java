@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Replication;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.RequestHandlers;
 

@@ -15,10 +15,10 @@ import io.trijet.broker.admin.ReplicaStatus;
 import io.trijet.broker.admin.RetryWaits;
 import io.trijet.broker.admin.RuntimeInfo;
 import io.trijet.broker.admin.StatisticsHandler;
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePageHandler;
 import io.trijet.broker.topic.TopicStatistics;
+import io.trijet.shard.feature.Feature;
 import java.util.List;
 
 /// Creates the features that serve administration tools for one shard.

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.member.DiskReports;
+import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.controller.member.DiskReports;
+import io.trijet.controller.member.KnownNodes;
+import io.trijet.dispatch.access.AccessControl;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.access.AccessControl;
-import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMemory;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Tunable;
-import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.SnapshotReader;
 import io.trijet.shard.state.StateMachine;

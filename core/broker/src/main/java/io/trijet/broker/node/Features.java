@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.catalog.CatalogDeletions;
-import io.trijet.broker.catalog.DeletedStateCleaner;
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.GenerationLog;
 import io.trijet.broker.group.QueueLocks;
-import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.log.ReadIndexHandler;
 import io.trijet.broker.send.RedriveGuard;
 import io.trijet.broker.send.SendHandler;
 import io.trijet.broker.timer.RecallHandler;
 import io.trijet.broker.timer.TimerDelivery;
 import io.trijet.broker.timer.TimerLog;
+import io.trijet.broker.topic.DeletedStateCleaner;
 import io.trijet.broker.topic.TopicCreator;
 import io.trijet.broker.transaction.Transactions;
+import io.trijet.controller.catalog.CatalogDeletions;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.IndexAdmission;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.trijet.broker.node;
 
 import io.trijet.broker.group.ClientOutbox;
 import io.trijet.broker.group.ProducerRoster;
-import io.trijet.shard.client.SharedMemberships;
+import io.trijet.dispatch.client.SharedMemberships;
 
 /// The connected clients as seen by all shards of a node: the members of consumer groups, the producers to ask about a
 /// transaction, and the way to reach either. Maintained by the first shard's lane.

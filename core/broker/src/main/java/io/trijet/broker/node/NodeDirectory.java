@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.forming.InitialMembers;
+import io.trijet.cluster.config.AddedShard;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.forming.InitialMembers;
 import io.trijet.environment.Environment;
 import io.trijet.replication.Membership;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.shard.config.AddedShard;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.DataDirectory.Identity;

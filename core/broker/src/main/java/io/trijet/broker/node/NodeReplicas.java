@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
+import io.trijet.cluster.config.AddedShard;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationView;
-import io.trijet.shard.config.AddedShard;
-import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

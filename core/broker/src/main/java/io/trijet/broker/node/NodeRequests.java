@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.shard.forward.Forwarder;
-import io.trijet.shard.quota.Quotas;
+import io.trijet.dispatch.forward.Forwarder;
+import io.trijet.dispatch.quota.Quotas;
+import io.trijet.dispatch.route.ClientMoves;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.request.RequestRoom;
-import io.trijet.shard.route.ClientMoves;
-import io.trijet.shard.route.RequestRouter;
 
 /// The components that take a request from this node to its handler: `router` selects the shard, `quotas` throttle
 /// clients that exceed their quota, `moves` sends clients to other nodes, and `forwarder` reaches the shard's leader.

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.foreign.ForeignBrokers;
-import io.trijet.shard.leader.ShardLeaders;
-import io.trijet.shard.route.ClientAddresses;
-import io.trijet.shard.route.GrpcAddresses;
-import io.trijet.shard.route.KnownLeaders;
+import io.trijet.cluster.leader.ShardLeaders;
+import io.trijet.controller.foreign.ForeignBrokers;
+import io.trijet.dispatch.route.ClientAddresses;
+import io.trijet.dispatch.route.GrpcAddresses;
+import io.trijet.dispatch.route.KnownLeaders;
 
 /// Leaders of all shards, and the addresses at which clients reach them.
 ///

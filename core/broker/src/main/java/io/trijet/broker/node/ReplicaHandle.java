@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.ChecksumCaller;
 import io.trijet.broker.log.ChecksumRuns;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePlace;
 import io.trijet.broker.log.UnservedMessages;
-import io.trijet.broker.upgrade.UpgradeOutcome;
-import io.trijet.broker.view.ShardStatus;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.controller.upgrade.UpgradeOutcome;
+import io.trijet.dispatch.forward.ShardEndpoint;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.QueryCaller;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
@@ -22,12 +23,11 @@ import io.trijet.replication.RecoveryOutcome;
 import io.trijet.replication.RecoveryRequest;
 import io.trijet.replication.Replication;
 import io.trijet.replication.TransferOutcome;
-import io.trijet.shard.config.NodeList;
-import io.trijet.shard.forward.ShardEndpoint;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
-import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.request.RequestGuard;
+import io.trijet.shard.view.ShardStatus;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptFetchRequest;

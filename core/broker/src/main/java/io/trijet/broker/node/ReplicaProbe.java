@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.view.NodeView.ShardView;
 import io.trijet.replication.Leadership;
+import io.trijet.shard.view.NodeView.ShardView;
 
 /// Reads the current state of one replica, on its lane. Unlike `ViewPublisher` it publishes nothing, so no decision of
 /// the node depends on when or how often it is used.

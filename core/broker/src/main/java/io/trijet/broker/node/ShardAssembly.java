@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import static io.trijet.shard.config.Limit.MAX_PENDING_TRANSACTIONS;
+import static io.trijet.cluster.config.Limit.MAX_PENDING_TRANSACTIONS;
 
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.leader.LeaderShare;
+import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.Membership;
@@ -13,12 +16,10 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.archive.Archiver;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.index.DerivedIndexes;
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.index.TimerCounter;
-import io.trijet.shard.leader.LeaderShare;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Checkpointer;
 import io.trijet.shard.log.DelayedSpace;
@@ -35,7 +36,6 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.message.NextQueueOffsets;
 import io.trijet.shard.message.SendCapacity;
 import io.trijet.shard.request.RequestHandlers;
-import io.trijet.shard.retention.ComparedSetting;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.ChangeEvents;
 import io.trijet.shard.state.RecentForks;

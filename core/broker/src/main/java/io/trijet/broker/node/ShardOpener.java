@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.MemberHealth;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.DerivedIndexes;
 import io.trijet.shard.log.Checkpointer;
 import io.trijet.shard.log.Indexer;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.request.ReplicaOffsets;
 import io.trijet.broker.request.RequestProcessor;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
@@ -12,7 +12,7 @@ import io.trijet.replication.MemberHealth;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.log.TopicRetention;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.state.SharedCatalog;

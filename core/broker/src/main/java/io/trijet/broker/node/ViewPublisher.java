@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
-import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.Rejection;
-import io.trijet.broker.view.ShardStatus;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.Limit;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.shard.view.NodeView;
+import io.trijet.shard.view.Rejection;
+import io.trijet.shard.view.ShardStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

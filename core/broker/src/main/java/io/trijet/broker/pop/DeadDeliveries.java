@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.broker.group.SubscriptionGroups;
+import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;

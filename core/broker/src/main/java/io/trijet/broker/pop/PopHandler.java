@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.broker.feature.Feature;
-import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pop.PopSearch.Outcome;
 import io.trijet.broker.pull.PullAdmission;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.controller.group.SubscriptionGroups;
+import io.trijet.dispatch.access.AccessControl;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -13,11 +15,9 @@ import io.trijet.protocol.Result;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.config.Limit;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.RetryQueues;

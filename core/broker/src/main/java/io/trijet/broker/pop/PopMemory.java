@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.config.Limit;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -2,20 +2,20 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.group.GroupStarts;
-import io.trijet.broker.view.SummedGauges;
+import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
-import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageWriter;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.topic.BrokerTopics;
+import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 

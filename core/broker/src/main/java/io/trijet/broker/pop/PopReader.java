@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.state.Delivery;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;

@@ -2,11 +2,11 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.pop.PopSearch.Outcome;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;

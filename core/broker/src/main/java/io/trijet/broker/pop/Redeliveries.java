@@ -2,8 +2,8 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.pop.PopSource.Step;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Tunable;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.account.UnfinishedDeliveries;
 import io.trijet.shard.append.AppendListener;

@@ -2,15 +2,15 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.pull.WaitingPulls.Waiting;
-import io.trijet.broker.view.SummedGauges;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.index.QueueKey;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

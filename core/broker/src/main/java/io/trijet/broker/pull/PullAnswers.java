@@ -2,6 +2,8 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.group.StaleOffsets;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tunable;
@@ -9,9 +11,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.storage.Log;
 import io.trijet.storage.Log.LogView;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Clock;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Leadership;
@@ -8,8 +10,6 @@ import io.trijet.replication.MemberHealth;
 import io.trijet.replication.Replication;
 import io.trijet.replication.ReplicationView.ReplicaView;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
 

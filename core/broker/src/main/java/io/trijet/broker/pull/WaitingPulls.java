@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Connection;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
-import io.trijet.shard.config.BrokerLimits;
-import io.trijet.shard.config.Limit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.request;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.dispatch.forward.Forwarder;
+import io.trijet.dispatch.forward.OneWayRequests;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Meter;
@@ -14,11 +18,7 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.detector.FailureDetector;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.forward.Forwarder;
-import io.trijet.shard.forward.OneWayRequests;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.ArrivedRequest;

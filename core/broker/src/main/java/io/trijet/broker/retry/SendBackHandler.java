@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.retry;
 
-import io.trijet.broker.feature.Feature;
-import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.send.SendHandler;
+import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -14,6 +13,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.PendingAppends;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.message.MessageFinder.Found;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
-import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.view.NodeView;
 import java.util.EnumMap;
 import java.util.Map;
 

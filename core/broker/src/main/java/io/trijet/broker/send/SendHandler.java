@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
 
-import io.trijet.broker.feature.Feature;
-import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.broker.topic.TopicCreator;
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Limits;
@@ -22,10 +22,9 @@ import io.trijet.protocol.message.WireHost;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.site.NodeSite;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.config.Limit;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.IndexAdmission;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Housekeeping;
@@ -37,6 +36,7 @@ import io.trijet.shard.statistics.TrafficStatistics;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.transaction.PendingTransactions;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import java.util.List;
 import java.util.function.Function;

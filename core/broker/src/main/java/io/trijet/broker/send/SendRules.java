@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
 
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Permission;
@@ -13,7 +14,6 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.timer.DelayLimits;
 import io.trijet.shard.timer.DelayRules;
 import io.trijet.shard.timer.Schedule;
 import io.trijet.shard.timer.WaitingMessage;

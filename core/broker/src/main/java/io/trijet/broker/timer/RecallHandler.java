@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -10,9 +10,9 @@ import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.RecallHandle;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
 
-import io.trijet.broker.feature.Feature;
-import io.trijet.broker.view.SummedGauges;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.timer.WaitingMessage;
+import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.TimerKey;

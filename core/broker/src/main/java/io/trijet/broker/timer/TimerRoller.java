@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.timer;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Tunable;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.DelayedSpace;
 import io.trijet.storage.Log;

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.topic;
 
+import io.trijet.controller.topic.TopicAdministration;
+import io.trijet.cluster.config.Limit;
+import io.trijet.controller.topic.TopicRules;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -9,11 +13,9 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
-import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateChange;
@@ -33,8 +35,6 @@ import java.util.function.Supplier;
 /// Owned by the shard's lane. Bounded by the node's capacity for parked requests, and in time by the request budget: a
 /// message that has waited longer is never stored, because its sender may have given up.
 public final class TopicCreator {
-    /// A field of ours in request 17: a topic that exists is left as it is.
-    static final String IF_MISSING = "trijetIfMissing";
 
     /// Request that waits for a topic.
     private record Waiter(Exchange exchange, long bytes, Runnable then) {}
@@ -128,7 +128,7 @@ public final class TopicCreator {
                 .add("topicFilterType", "SINGLE_TAG")
                 .add("topicSysFlag", topic.sysFlag())
                 .add("order", topic.ordered())
-                .add(IF_MISSING, true)
+                .add(TopicAdministration.IF_MISSING, true)
                 .build();
         var remote = exchange.connection().remote();
         parts.router.ask(

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.topic;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.TopicStats;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;

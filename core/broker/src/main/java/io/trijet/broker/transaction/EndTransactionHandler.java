@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
-import io.trijet.broker.feature.Feature;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -10,10 +10,10 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.message.MessageWriter;

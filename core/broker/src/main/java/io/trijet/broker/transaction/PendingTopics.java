@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransaction;
 import io.trijet.shard.transaction.PendingTransactions;

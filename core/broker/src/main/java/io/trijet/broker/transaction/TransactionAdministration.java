@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.transaction.TransactionLists.Lookup;
+import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.TransactionRequest.DecideTransaction;
@@ -11,8 +11,8 @@ import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.append.AppendOutcome;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;

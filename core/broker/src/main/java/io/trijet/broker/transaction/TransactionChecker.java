@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.ClientOutbox;
 import io.trijet.broker.group.ProducerRoster;
-import io.trijet.broker.view.SummedGauges;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.PushToClient;
 import io.trijet.protocol.message.StoredMessage;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransaction;
 import io.trijet.shard.transaction.PendingTransactions;
+import io.trijet.shard.view.SummedGauges;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;

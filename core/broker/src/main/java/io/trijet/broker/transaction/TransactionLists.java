@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Response;
@@ -12,7 +13,6 @@ import io.trijet.protocol.body.TransactionPage.State;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.transaction.HalfMessages;
 import io.trijet.shard.transaction.PendingTransaction;

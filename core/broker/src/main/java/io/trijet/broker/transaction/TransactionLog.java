@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Response;
@@ -10,7 +11,6 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.message.WireHost;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.message.MessageWriter;

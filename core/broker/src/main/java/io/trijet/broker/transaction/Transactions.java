@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.transaction;
 
-import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.ClientOutbox;
 import io.trijet.broker.group.ProducerRoster;
-import io.trijet.broker.view.SummedGauges;
+import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.activity.NodeEvents;
+import io.trijet.shard.feature.Feature;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder;
 import io.trijet.shard.message.MessageWriter;
@@ -15,6 +14,7 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.transaction.PendingTransactions;
+import io.trijet.shard.view.SummedGauges;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import java.util.List;

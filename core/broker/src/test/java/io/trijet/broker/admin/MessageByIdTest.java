@@ -4,13 +4,13 @@ package io.trijet.broker.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

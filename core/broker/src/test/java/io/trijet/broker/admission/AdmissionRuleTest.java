@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.broker.admission.AdmissionRule.Facts;
 import io.trijet.broker.admission.AdmissionRule.State;
-import io.trijet.shard.config.AdmissionDelays;
+import io.trijet.cluster.config.AdmissionDelays;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogInspection;
 import io.trijet.storage.StorageConfig;

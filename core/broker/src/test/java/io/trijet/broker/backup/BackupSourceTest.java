@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.log.BackupPiece;
+import io.trijet.environment.QueryCaller;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.request.QueryCaller;
 import io.trijet.storage.record.RecordReader;
 import java.util.ArrayList;
 import java.util.function.Consumer;

@@ -4,13 +4,13 @@ package io.trijet.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.AutoCreation;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.AutoCreation;
 import org.junit.jupiter.api.Test;
 
 /// Consumer groups that are used without having been created.

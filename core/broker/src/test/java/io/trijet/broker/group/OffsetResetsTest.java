@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
@@ -18,7 +19,6 @@ import io.trijet.protocol.body.PendingReset;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.BrokerMetric;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

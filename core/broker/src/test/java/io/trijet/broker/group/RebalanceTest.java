@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -15,8 +17,6 @@ import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.json.Json;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.Limit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
@@ -20,8 +22,6 @@ import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.client.SharedMemberships;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;

@@ -3,9 +3,9 @@ package io.trijet.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.body.QueueOffsets;
 import io.trijet.protocol.json.Json;
-import io.trijet.shard.BrokerMetric;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

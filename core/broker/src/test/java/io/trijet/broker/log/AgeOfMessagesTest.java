@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.stream.IntStream;

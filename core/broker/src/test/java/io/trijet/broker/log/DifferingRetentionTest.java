@@ -5,14 +5,14 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.ArrayList;

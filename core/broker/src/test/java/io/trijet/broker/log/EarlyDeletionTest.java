@@ -5,8 +5,8 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import org.junit.jupiter.api.Test;
 
 /// Disks that are 90 % full. The log has 30 segments of a MiB, none of them old.

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.timer.SmallLog;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;

@@ -4,13 +4,13 @@ package io.trijet.broker.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeList;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
 import io.trijet.storage.DataDirectory;

@@ -5,7 +5,6 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -19,6 +18,7 @@ import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.List;

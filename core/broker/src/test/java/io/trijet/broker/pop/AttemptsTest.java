@@ -4,6 +4,7 @@ package io.trijet.broker.pop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.activity.Backlogs;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -16,7 +17,6 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.activity.Backlogs;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.Map;

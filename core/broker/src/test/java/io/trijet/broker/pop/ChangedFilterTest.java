@@ -5,8 +5,8 @@ import static io.trijet.broker.ConsumerWorld.bodies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
-import io.trijet.shard.BrokerMetric;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,11 +4,11 @@ package io.trijet.broker.pop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,11 +6,11 @@ import static io.trijet.broker.ConsumerWorld.bodies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.config.Limit;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collections;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
@@ -17,7 +18,6 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.json.Json;
-import io.trijet.shard.BrokerMetric;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.stream.IntStream;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.Limit;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -16,7 +17,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClientConfigCheck;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
-import io.trijet.shard.config.Limit;
 import java.util.Collections;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

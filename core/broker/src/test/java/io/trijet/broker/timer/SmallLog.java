@@ -5,14 +5,14 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.replication.ReplicationConfig;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import java.time.Duration;

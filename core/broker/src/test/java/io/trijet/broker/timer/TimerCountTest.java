@@ -5,6 +5,7 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -12,7 +13,6 @@ import io.trijet.protocol.body.Account;
 import io.trijet.protocol.body.Accounts;
 import io.trijet.protocol.json.Json;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.BrokerMetric;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
-import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.Rejection;
 import io.trijet.protocol.RequestCode;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.view.NodeView;
+import io.trijet.shard.view.Rejection;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
 import io.trijet.world.SimulatedDisk;

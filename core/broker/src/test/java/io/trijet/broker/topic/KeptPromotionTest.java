@@ -5,12 +5,12 @@ import static io.trijet.broker.ConsumerWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.RequestCode;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.ArrayList;

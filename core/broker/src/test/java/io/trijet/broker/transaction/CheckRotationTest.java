@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.environment.MemoryShare;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -18,7 +19,6 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.TransactionLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

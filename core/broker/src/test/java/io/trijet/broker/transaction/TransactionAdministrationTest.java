@@ -8,6 +8,8 @@ import static io.trijet.protocol.message.MessageSysFlag.TRANSACTION_ROLLBACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -26,8 +28,6 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.TransactionLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.SimulatedArchive;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.call;
 
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Request;
@@ -8,7 +9,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.shard.request.PendingResult;
-import io.trijet.shard.route.RequestRouter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

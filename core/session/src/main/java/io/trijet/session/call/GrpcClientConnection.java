@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.call;
 
+import io.trijet.dispatch.overload.SendBacklog;
 import io.trijet.environment.Address;
-import io.trijet.shard.overload.SendBacklog;
 import io.trijet.shard.request.CloseListeners;
 
 /// One network connection of a version 5 client, for state that outlives a call. Any thread.

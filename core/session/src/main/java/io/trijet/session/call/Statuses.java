@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.call;
 
+import io.trijet.dispatch.access.AccessControl;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Status;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
-import io.trijet.shard.access.AccessControl;
 import java.util.List;
 
 /// The statuses in the responses to version 5 clients. Pure.

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import io.trijet.dispatch.client.SessionConnection.Reply;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.session.call.Call;
 import io.trijet.session.call.SessionLane;
-import io.trijet.shard.client.SessionConnection.Reply;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import io.trijet.dispatch.client.SessionConnection;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
 import io.trijet.environment.MemoryAccount;
@@ -23,7 +24,6 @@ import io.trijet.session.call.SessionLane;
 import io.trijet.session.message.BodyDecompressor;
 import io.trijet.session.message.Messages;
 import io.trijet.session.message.TransactionId;
-import io.trijet.shard.client.SessionConnection;
 import io.trijet.shard.request.CloseListeners;
 import io.trijet.shard.request.PendingResult;
 import java.util.LinkedHashMap;

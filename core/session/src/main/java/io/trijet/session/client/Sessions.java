@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
-import io.trijet.broker.group.NewGroupRule;
+import io.trijet.controller.group.NewGroupRule;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.client;
 
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.grpc.wire.CustomizedBackoff;
 import io.trijet.grpc.wire.ExponentialBackoff;
 import io.trijet.grpc.wire.Metric;
@@ -8,7 +9,6 @@ import io.trijet.grpc.wire.RetryPolicy;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.session.call.Times;
-import io.trijet.shard.timer.DelayLimits;
 import io.trijet.shard.timer.DelayRules;
 import java.util.function.Supplier;
 

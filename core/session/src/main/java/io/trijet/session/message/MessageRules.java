@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.message;
 
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.Status;
@@ -10,7 +11,6 @@ import io.trijet.protocol.NameRules;
 import io.trijet.protocol.message.Delay;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.session.call.Statuses;
-import io.trijet.shard.timer.DelayLimits;
 import io.trijet.shard.timer.DelayRules;
 import io.trijet.shard.timer.WaitingMessage;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
@@ -10,8 +12,6 @@ import io.trijet.session.call.BrokerRequests;
 import io.trijet.session.call.Caller;
 import io.trijet.session.call.ClientKey;
 import io.trijet.session.call.SessionLane;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.client.SharedMemberships;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

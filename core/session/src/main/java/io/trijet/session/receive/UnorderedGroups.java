@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.receive;
 
+import io.trijet.dispatch.client.SharedMemberships;
+import io.trijet.dispatch.client.SharedMemberships.Members;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.protocol.body.ConsumeType;
-import io.trijet.shard.client.SharedMemberships;
-import io.trijet.shard.client.SharedMemberships.Members;
 import io.trijet.shard.state.Catalog;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.route;
 
+import io.trijet.dispatch.route.GrpcAddresses;
 import io.trijet.environment.Tunable;
 import io.trijet.grpc.wire.Broker;
 import io.trijet.grpc.wire.Code;
@@ -25,7 +26,6 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.message.TopicTypes;
-import io.trijet.shard.route.GrpcAddresses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.send;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.overload.ClientWindow;
+import io.trijet.dispatch.overload.InFlightLimit;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tunable;
@@ -12,9 +15,6 @@ import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.call.Times;
-import io.trijet.shard.BrokerMetric;
-import io.trijet.shard.overload.ClientWindow;
-import io.trijet.shard.overload.InFlightLimit;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.trijet.session.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.config.DelayLevels;
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Publishing;
 import io.trijet.grpc.wire.Resource;
@@ -11,8 +13,6 @@ import io.trijet.grpc.wire.Subscription;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.Json;
 import io.trijet.session.call.Times;
-import io.trijet.shard.timer.DelayLevels;
-import io.trijet.shard.timer.DelayLimits;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -4,13 +4,13 @@ package io.trijet.session.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.Status;
 import io.trijet.grpc.wire.SystemProperties;
 import io.trijet.protocol.Limits;
 import io.trijet.session.call.Times;
-import io.trijet.shard.timer.DelayLimits;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.account;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.DropReason;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;

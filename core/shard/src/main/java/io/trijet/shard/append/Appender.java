@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Replication;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import io.trijet.storage.Log;
 import io.trijet.storage.record.RecordKind;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.append;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;

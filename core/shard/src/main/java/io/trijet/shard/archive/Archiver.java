@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.archive;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.cluster.retention.ComparedSetting;
+import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
-import io.trijet.shard.retention.ClusterRetention;
-import io.trijet.shard.retention.ComparedSetting;
-import io.trijet.shard.retention.RetentionAgreement;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.Log;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.archive;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.ObjectStorage;
 import io.trijet.environment.Tunable;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.StateChange;

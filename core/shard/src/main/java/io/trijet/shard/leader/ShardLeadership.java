@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.leader;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -8,7 +9,6 @@ import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Log;
 import java.util.ArrayDeque;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Tunable;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.state.SnapshotWriter;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.Spool;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.timer.TimerTally;
 import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.storage.CommitLog;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.cluster.retention.ComparedSetting;
+import io.trijet.cluster.retention.DeletionForecasts;
+import io.trijet.cluster.retention.RetentionAgreement;
+import io.trijet.environment.QueryCaller;
 import io.trijet.environment.Tunable;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.request.RequestGuard;
-import io.trijet.shard.retention.ClusterRetention;
-import io.trijet.shard.retention.ComparedSetting;
-import io.trijet.shard.retention.DeletionForecasts;
-import io.trijet.shard.retention.RetentionAgreement;
 import io.trijet.shard.state.Catalog;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.Retention;

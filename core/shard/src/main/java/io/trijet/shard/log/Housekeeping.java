@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.retention.ClusterRetention;
 import io.trijet.environment.Lane;
 import io.trijet.replication.Replication;
 import io.trijet.replication.detector.FailureDetector;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.index.DerivedIndexes;
-import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.Checkpoints;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
-import io.trijet.shard.config.TransactionLimits;
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.shard.index.DerivedIndexes;
 import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.index.QueueFeeder;

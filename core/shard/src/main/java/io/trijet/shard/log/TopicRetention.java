@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.log;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.retention.ClusterRetention;
-import io.trijet.shard.retention.ComparedSetting;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Catalog;
 import io.trijet.storage.Log;

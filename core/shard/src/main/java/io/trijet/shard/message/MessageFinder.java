@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.message;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Request;
@@ -11,9 +12,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Replication;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
@@ -41,7 +40,7 @@ public final class MessageFinder {
     private final Log log;
     private final ConsumeQueues queues;
     private final Replication replication;
-    private final AccessControl access;
+    private final MessageAccess access;
     private final LongPredicate isArchived;
     private final LongPredicate mayBeReused;
     private final Meter meter;
@@ -55,7 +54,7 @@ public final class MessageFinder {
             Log log,
             ConsumeQueues queues,
             Replication replication,
-            AccessControl access,
+            MessageAccess access,
             LongPredicate isArchived,
             LongPredicate mayBeReused) {
         this.mayBeReused = mayBeReused;

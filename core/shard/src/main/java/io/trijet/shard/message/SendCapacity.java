@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.message;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.append.PendingAppends;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;

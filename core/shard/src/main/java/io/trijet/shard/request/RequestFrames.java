@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.request;
 
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
@@ -13,7 +14,6 @@ import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.shard.BrokerMetric;
 import java.util.Optional;
 
 /// Converts remoting frames to requests, and requests that go to another member to frames. Thread-safe.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.protocol.body.Drop;
-import io.trijet.shard.config.NodeList;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.activity.NodeEvents;
+import io.trijet.cluster.activity.NodeEvents.Kind;
 import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.shard.activity.NodeEvents;
-import io.trijet.shard.activity.NodeEvents.Kind;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
 import java.util.Map;

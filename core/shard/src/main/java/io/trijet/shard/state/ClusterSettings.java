@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.config.NodeList;
 import io.trijet.shard.state.StateChange.NodesListed;
 
 /// The cluster-wide facts in the first shard's log: the feature level and the nodes.

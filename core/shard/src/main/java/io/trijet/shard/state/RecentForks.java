@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.Limit;
 import io.trijet.environment.Address;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.Fork;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.config.Limit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;

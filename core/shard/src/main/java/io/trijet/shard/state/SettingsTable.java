@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import java.util.List;
+import io.trijet.cluster.config.StoredSettings;
+import io.trijet.cluster.config.LiveSettings;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.name.SettingScope;
-import io.trijet.shard.config.LiveSettings;
 import java.util.Collection;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Immutable and thread-safe. The version increases with each change and is the same on all members. A node preserves
 /// unknown keys, which a node of a later version has set.
-public final class SettingsTable {
+public final class SettingsTable implements StoredSettings {
     public static final SettingsTable EMPTY = new SettingsTable(NestedMap.empty(StateSizes.TEXTS), 0);
 
     private final NestedMap<String, String> values;
@@ -48,7 +50,7 @@ public final class SettingsTable {
         return !following.isEmpty() && following.firstKey().startsWith(prefix);
     }
 
-    /// What is set for this scope itself, by key.
+    @Override
     public SortedMap<String, String> of(String scope) {
         return values.of(scope);
     }
@@ -61,9 +63,14 @@ public final class SettingsTable {
         return values.get(scope.toString(), key);
     }
 
-    /// What of it a node has for itself.
+    @Override
     public LiveSettings.Changes changesOf(NodeId node) {
         return new LiveSettings.Changes(of(SettingScope.CLUSTER), of(SettingScope.ofNode(node.name())));
+    }
+
+    @Override
+    public SettingsTable after(String scope, SortedMap<String, String> set, List<String> removed) {
+        return after(new StateChange.SettingsChanged(version + 1, scope, set, removed));
     }
 
     public SettingsTable after(StateChange.SettingsChanged change) {

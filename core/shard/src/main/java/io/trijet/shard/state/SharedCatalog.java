@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.StoredSettings;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -9,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// `shown` may be called from any thread; everything else is owned by the first shard's lane. Only safe state is
 /// published, and never an older one than before, unless the log itself was truncated below it. So a shard that acts on
 /// the catalog, for example by storing a message in a topic, acts on durable state.
-public final class SharedCatalog {
+public final class SharedCatalog implements StoredSettings.Source {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Catalog shown = Catalog.EMPTY;
     private volatile boolean known;
@@ -24,6 +25,11 @@ public final class SharedCatalog {
     /// What is safe. Any thread.
     public Catalog shown() {
         return shown;
+    }
+
+    @Override
+    public SettingsTable settings() {
+        return shown.settings();
     }
 
     /// False until all that was safe when this process began is shown: before, a topic that is missing here may
@@ -81,6 +87,7 @@ public final class SharedCatalog {
 
     /// Registers a listener that is called on the first shard's lane when another catalog is published, or the
     /// catalog becomes known or current. Thread-safe.
+    @Override
     public void listen(Runnable listener) {
         listeners.add(listener);
     }

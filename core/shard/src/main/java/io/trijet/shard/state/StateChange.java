@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.SecretUse;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.shard.config.NodeList;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.util.Collections;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Tunable;
@@ -9,8 +11,6 @@ import io.trijet.protocol.body.Drop;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
-import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.RecordKind;

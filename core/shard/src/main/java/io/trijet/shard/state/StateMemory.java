@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.environment.NodeId;
-import io.trijet.shard.config.NodeConfig;
-import io.trijet.shard.config.NodeList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.timer;
 
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupRetryPolicy;
 import io.trijet.protocol.message.Delay;

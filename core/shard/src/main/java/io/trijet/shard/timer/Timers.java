@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.timer;
 
+import io.trijet.cluster.config.DelayLimits;
 import io.trijet.environment.Clock;
 import io.trijet.storage.index.TimerIndex;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.topic;
 
+import io.trijet.cluster.config.AutoCreation;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.config.AutoCreation;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.Catalog;
 import java.util.Collection;
 import java.util.Collections;

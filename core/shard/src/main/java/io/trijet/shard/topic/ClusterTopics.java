@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.topic;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.BrokerScope;
 import io.trijet.shard.state.Catalog;
 import java.util.Collection;

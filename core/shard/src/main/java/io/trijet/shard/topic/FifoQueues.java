@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.topic;
 
+import io.trijet.cluster.config.AddedShard.Stage;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.config.AddedShard.Stage;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.StateChange;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.transaction;
 
+import io.trijet.cluster.config.TransactionLimits;
 import io.trijet.environment.Tunable;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
-import io.trijet.shard.config.TransactionLimits;
 import io.trijet.shard.index.IndexFeeder;
 import io.trijet.shard.index.IndexedMessage;
 import io.trijet.shard.message.MessageWriter;

@@ -3,9 +3,9 @@ package io.trijet.shard.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.retention.TestReports;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardFixture;
-import io.trijet.shard.retention.TestReports;
 import io.trijet.storage.kept.ArchivedFile;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.trijet.shard.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.shard.BrokerMetric;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.shard.ShardFixture;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.StateChange;

@@ -3,8 +3,8 @@ package io.trijet.shard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.cluster.retention.TestReports;
 import io.trijet.shard.ShardFixture;
-import io.trijet.shard.retention.TestReports;
 import io.trijet.storage.Retention;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,11 +4,11 @@ package io.trijet.shard.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.cluster.config.NodeList;
 import io.trijet.protocol.access.SecretUse;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.SettingScope;
-import io.trijet.shard.config.NodeList;
 import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;

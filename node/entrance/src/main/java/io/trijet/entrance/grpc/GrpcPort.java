@@ -3,6 +3,7 @@ package io.trijet.entrance.grpc;
 
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
+import io.trijet.dispatch.overload.SendBacklog;
 import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
@@ -13,7 +14,6 @@ import io.trijet.runtime.buffer.ConnectionMemory;
 import io.trijet.session.call.CallService;
 import io.trijet.session.call.GrpcClientConnection;
 import io.trijet.session.call.MessageClasses;
-import io.trijet.shard.overload.SendBacklog;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.history;
 
-import io.trijet.broker.view.NodeView;
-import io.trijet.shard.activity.Backlogs.Backlog;
-import io.trijet.shard.activity.Backlogs.Standstill;
+import io.trijet.cluster.activity.Backlogs.Backlog;
+import io.trijet.cluster.activity.Backlogs.Standstill;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
 import java.util.ArrayList;

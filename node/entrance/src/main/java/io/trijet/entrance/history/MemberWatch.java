@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.history;
 
+import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.LeadershipChange;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationView;
-import io.trijet.shard.activity.NodeEvents;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package io.trijet.entrance.http;
 
 import io.trijet.api.answer.GroupAccount;
 import io.trijet.api.answer.MessagePage;
-import io.trijet.broker.view.NodeView;
 import io.trijet.entrance.http.ClusterQueries.Pending;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -15,6 +14,7 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.view.NodeView;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -3,7 +3,7 @@ package io.trijet.entrance.http;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.trijet.shard.activity.NodeEvents;
+import io.trijet.cluster.activity.NodeEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;

@@ -3,7 +3,7 @@ package io.trijet.entrance.http;
 
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePageHandler;
-import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.dispatch.route.OperatorRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
@@ -18,7 +18,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.message.MessageFinder;
-import io.trijet.shard.route.OperatorRequests;
+import io.trijet.shard.view.NodeView.ShardView;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.lang.foreign.MemorySegment;

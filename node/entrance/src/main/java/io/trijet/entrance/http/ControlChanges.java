@@ -12,7 +12,7 @@ import io.trijet.api.answer.ChangeAnswers.DrainResult;
 import io.trijet.api.answer.ChangeAnswers.Handover;
 import io.trijet.api.answer.ChangeAnswers.Promotion;
 import io.trijet.api.answer.ChangeAnswers.UpgradeResult;
-import io.trijet.broker.upgrade.UpgradeOutcome;
+import io.trijet.controller.upgrade.UpgradeOutcome;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.TransferOutcome;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.Rejection;
 import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.view.NodeView;
+import io.trijet.shard.view.Rejection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

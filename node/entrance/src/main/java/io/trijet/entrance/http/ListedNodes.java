@@ -2,12 +2,12 @@
 package io.trijet.entrance.http;
 
 import io.trijet.broker.BrokerNode;
-import io.trijet.broker.member.JoinRequests;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.config.NodeList.Listed;
 import io.trijet.config.ServerConfig;
+import io.trijet.controller.member.JoinRequests;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
-import io.trijet.shard.config.NodeList;
-import io.trijet.shard.config.NodeList.Listed;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.Consumer;

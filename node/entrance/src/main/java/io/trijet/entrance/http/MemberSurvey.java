@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.NodeActivity;
@@ -9,6 +8,7 @@ import io.trijet.protocol.json.JsonValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationView;
+import io.trijet.shard.view.NodeView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -3,11 +3,11 @@ package io.trijet.entrance.http;
 
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.broker.admin.MessageSearch;
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
+import io.trijet.shard.view.NodeView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

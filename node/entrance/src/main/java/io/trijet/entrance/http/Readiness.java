@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.broker.view.NodeView;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
+import io.trijet.shard.view.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@
 package io.trijet.entrance.http;
 
 import io.trijet.api.answer.DeletionPreview;
+import io.trijet.cluster.retention.ComparedSetting;
+import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.SettingScope;
-import io.trijet.shard.retention.ComparedSetting;
-import io.trijet.shard.retention.RetentionAgreement;
 import java.util.ArrayList;
 import java.util.List;
 

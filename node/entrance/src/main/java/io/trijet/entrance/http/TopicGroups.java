@@ -2,7 +2,6 @@
 package io.trijet.entrance.http;
 
 import io.trijet.api.answer.ConsolePages.TopicConsumer;
-import io.trijet.broker.view.NodeView;
 import io.trijet.entrance.http.ClusterQueries.Pending;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -10,6 +9,7 @@ import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.NameList;
+import io.trijet.shard.view.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

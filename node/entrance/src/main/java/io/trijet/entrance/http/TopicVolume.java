@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.shard.view.NodeView;
+import io.trijet.shard.view.NodeView.ShardView;
 import java.util.Optional;
 
 /// The number of retained messages of a topic and their approximate size; empty until known. Pure.

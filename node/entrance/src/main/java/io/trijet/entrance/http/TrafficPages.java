@@ -3,10 +3,10 @@ package io.trijet.entrance.http;
 
 import io.trijet.api.answer.ConsolePages.TrafficList;
 import io.trijet.api.answer.ConsolePages.TrafficRow;
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.DayTraffic;
 import io.trijet.protocol.body.DayTraffic.Row;
+import io.trijet.shard.view.NodeView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,10 +2,10 @@
 package io.trijet.entrance.metrics;
 
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.trijet.broker.view.NodeView;
 import io.trijet.protocol.body.Account;
 import io.trijet.protocol.body.Drop;
 import io.trijet.replication.Leadership;
+import io.trijet.shard.view.NodeView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

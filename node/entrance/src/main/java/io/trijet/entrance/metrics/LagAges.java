@@ -2,11 +2,11 @@
 package io.trijet.entrance.metrics;
 
 import io.trijet.broker.log.QueuePlace;
-import io.trijet.broker.view.NodeView;
 import io.trijet.environment.MemoryAccount;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.shard.statistics.StatisticsPart;
+import io.trijet.shard.view.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

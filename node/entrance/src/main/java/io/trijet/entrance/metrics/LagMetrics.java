@@ -2,7 +2,7 @@
 package io.trijet.entrance.metrics;
 
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.trijet.broker.view.NodeView;
+import io.trijet.shard.view.NodeView;
 
 /// Writes the gauges per consumer group and topic as Prometheus text. There can be hundreds of thousands, so each line
 /// is written as it is computed, instead of collected for the library's writer. Not shared between scrapes.

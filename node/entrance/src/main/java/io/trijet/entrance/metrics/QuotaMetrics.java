@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.trijet.shard.quota.QuotaViolations;
+import io.trijet.dispatch.quota.QuotaViolations;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;

@@ -6,9 +6,9 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSna
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Metric;
-import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.view.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
 package io.trijet.entrance.metrics;
 
 import io.trijet.broker.log.QueuePlace;
-import io.trijet.broker.view.NodeView;
+import io.trijet.shard.view.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.MemoryShare;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
@@ -17,7 +18,6 @@ import io.trijet.session.call.Caller;
 import io.trijet.session.call.Method;
 import io.trijet.session.call.Responder;
 import io.trijet.session.call.Statuses;
-import io.trijet.shard.BrokerMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

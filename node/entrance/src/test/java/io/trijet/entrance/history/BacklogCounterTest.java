@@ -3,7 +3,7 @@ package io.trijet.entrance.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.view.NodeView;
+import io.trijet.cluster.activity.Backlogs;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
@@ -11,10 +11,10 @@ import io.trijet.replication.RecoveryStatus;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.shard.account.ShardAccounts;
-import io.trijet.shard.activity.Backlogs;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.StateChange;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.util.HashMap;

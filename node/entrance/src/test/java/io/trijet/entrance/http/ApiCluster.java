@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.broker.forming.InitialMembers;
+import io.trijet.cluster.forming.InitialMembers;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Lane;

@@ -4,6 +4,7 @@ package io.trijet.entrance.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
@@ -18,7 +19,6 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.ReceiptHandle;
-import io.trijet.shard.route.RequestRouter;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;

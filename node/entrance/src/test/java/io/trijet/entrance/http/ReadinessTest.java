@@ -3,9 +3,6 @@ package io.trijet.entrance.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.broker.view.NodeView;
-import io.trijet.broker.view.NodeView.ShardView;
-import io.trijet.broker.view.Rejection;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
@@ -16,6 +13,9 @@ import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
 import io.trijet.shard.account.ShardAccounts;
 import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.view.NodeView;
+import io.trijet.shard.view.NodeView.ShardView;
+import io.trijet.shard.view.Rejection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.trijet.dispatch.quota.QuotaViolations;
 import io.trijet.protocol.body.Drop;
 import io.trijet.protocol.body.DropReason;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.StateChange;
 import io.trijet.storage.index.QueueKey;

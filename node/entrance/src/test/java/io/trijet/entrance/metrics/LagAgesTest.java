@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.trijet.broker.log.QueuePlace;
-import io.trijet.broker.view.NodeView;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 import io.trijet.replication.Leadership;
@@ -14,6 +13,7 @@ import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.shard.state.StateChange.OffsetsCommitted;
 import io.trijet.shard.statistics.StatisticsPart;
+import io.trijet.shard.view.NodeView;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.time.Duration;

@@ -4,6 +4,7 @@ package io.trijet.entrance.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.trijet.dispatch.quota.QuotaViolations;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.Metric;
 import io.trijet.environment.Metric.Kind;
@@ -12,7 +13,6 @@ import io.trijet.protocol.body.DropReason;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.Leadership;
-import io.trijet.shard.quota.QuotaViolations;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.StateChange;

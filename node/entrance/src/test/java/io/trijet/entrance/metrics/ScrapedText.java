@@ -3,8 +3,8 @@ package io.trijet.entrance.metrics;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.trijet.broker.log.QueuePlace;
-import io.trijet.broker.view.NodeView;
 import io.trijet.environment.MemoryBudget;
+import io.trijet.shard.view.NodeView;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@
 package io.trijet.offline.directory;
 
 import io.trijet.broker.BrokerNode;
-import io.trijet.broker.forming.ClusterForming;
-import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.node.NodeDirectory;
+import io.trijet.cluster.forming.ClusterForming;
+import io.trijet.cluster.forming.InitialMembers;
 import io.trijet.config.ConfigException;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Environment;

@@ -2,7 +2,7 @@
 package io.trijet.offline.doctor;
 
 import io.trijet.api.OwnAddresses;
-import io.trijet.broker.forming.StoredNodes;
+import io.trijet.cluster.forming.StoredNodes;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;

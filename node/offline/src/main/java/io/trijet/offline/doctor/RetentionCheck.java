@@ -3,13 +3,13 @@ package io.trijet.offline.doctor;
 
 import io.trijet.api.answer.NodeSettings;
 import io.trijet.api.answer.ReplicationReport;
+import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.retention.ComparedSetting;
+import io.trijet.cluster.retention.FileSettings;
+import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.config.ServerConfig;
 import io.trijet.offline.nodes.NodeHttp;
 import io.trijet.offline.nodes.NodeUrl;
-import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.retention.ComparedSetting;
-import io.trijet.shard.retention.FileSettings;
-import io.trijet.shard.retention.RetentionAgreement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.trijet.api.answer.NodeSettings;
-import io.trijet.broker.forming.StoredNodes;
+import io.trijet.cluster.forming.StoredNodes;
 import io.trijet.config.Configuration;
 import io.trijet.config.ServerConfig;
 import io.trijet.offline.doctor.CheckResult.Verdict;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server.registration;
 
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.Collection;

@@ -2,10 +2,10 @@
 package io.trijet.server.registration;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.cluster.config.AddedShard;
+import io.trijet.cluster.config.NodeConfig;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
-import io.trijet.shard.config.AddedShard;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.BrokerState;
 import java.util.Optional;
 import java.util.Set;

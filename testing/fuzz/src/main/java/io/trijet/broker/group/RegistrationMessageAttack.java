@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
+import io.trijet.dispatch.client.Client;
 import io.trijet.environment.Address;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.fuzz.input.RequestInputs;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.Language;
-import io.trijet.shard.client.Client;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;

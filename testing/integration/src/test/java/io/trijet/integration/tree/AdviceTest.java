@@ -49,7 +49,7 @@ final class AdviceTest {
     void nodes_name_commands_that_servers_have() {
         var nodes = List.of(
                 "api",
-                "broker",
+                "broker", "cluster", "controller", "dispatch",
                 "session",
                 "http",
                 "protocol",

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// Settings that are changed while the cluster runs. Start with `SettingsAdministration`.
-@NullMarked
-package io.trijet.broker.settings;
-
-import org.jspecify.annotations.NullMarked;

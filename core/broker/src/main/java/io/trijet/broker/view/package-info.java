@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// Immutable status views of a node for operators, metrics and tests. Start with `NodeView`. Imports no handler:
-/// features add their own data.
-@NullMarked
-package io.trijet.broker.view;
-
-import org.jspecify.annotations.NullMarked;

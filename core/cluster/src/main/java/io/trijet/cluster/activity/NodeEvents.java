@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.cluster.activity;
+
+import io.trijet.environment.Clock;
+import io.trijet.environment.Tunable;
+import io.trijet.environment.Tuning;
+import io.trijet.protocol.body.NodeActivity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The most recent events on this node since startup, for operators. Thread-safe.
+public final class NodeEvents {
+    /// Events that read the same are one if they lie so close.
+    public static final long SAME_WITHIN_MILLIS = 5_000;
+
+    static final Tunable MAX_EVENTS = new Tunable("NodeEvents.MAX_EVENTS", 500, 1);
+    static final int MAX_CHARS = 500;
+
+    /// What an event is about.
+    public enum Kind {
+        LEADER,
+        NODE,
+        SETTING,
+        TOPIC,
+        GROUP,
+        ACCESS,
+        COMMAND
+    }
+
+    private final Clock clock;
+    private final long startedMillis;
+    private final AtomicReference<List<NodeActivity.Event>> events = new AtomicReference<>(List.of());
+    private final int maxEvents;
+
+    public NodeEvents(Clock clock, Tuning tuning) {
+        maxEvents = tuning.get(MAX_EVENTS);
+        this.clock = clock;
+        startedMillis = clock.wallMillis();
+    }
+
+    public long startedMillis() {
+        return startedMillis;
+    }
+
+    /// `who` has done it just now.
+    public void add(Kind kind, String text, String who) {
+        add(clock.wallMillis(), kind, text, who);
+    }
+
+    /// `who` is empty for what nobody did. What repeats the last event at once is left out, so that a thousand dead
+    /// letters that are redriven do not push out all else.
+    public void add(long atMillis, Kind kind, String text, String who) {
+        events.updateAndGet(before -> {
+            if (!before.isEmpty() && repeats(before.getLast(), atMillis, text, who)) return before;
+            long number = before.isEmpty() ? 1 : before.getLast().number() + 1;
+            var after = new ArrayList<>(before.subList(before.size() < maxEvents ? 0 : 1, before.size()));
+            after.add(new NodeActivity.Event(
+                    number, atMillis, kind.name().toLowerCase(Locale.ROOT), cut(text), cut(who)));
+            return after;
+        });
+    }
+
+    private static boolean repeats(NodeActivity.Event last, long atMillis, String text, String who) {
+        return Math.abs(atMillis - last.atMillis()) < SAME_WITHIN_MILLIS
+                && last.text().equals(text)
+                && last.who().equals(who);
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
+    }
+
+    /// Those with a higher number, the oldest first. All, if the number is of another start of the node.
+    public List<NodeActivity.Event> after(long ofStartMillis, long number) {
+        long known = ofStartMillis == startedMillis ? number : 0;
+        return Objects.requireNonNull(events.get()).stream()
+                .filter(event -> event.number() > known)
+                .toList();
+    }
+}

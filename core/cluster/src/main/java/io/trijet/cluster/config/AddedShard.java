@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.cluster.config;
+
+import java.util.Collections;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// A shard that was added after the cluster was formed.
+///
+/// `founders` are the data directories that may vote in it from the start, by node number; empty until every node has
+/// the shard. A directory that replaces one of them may have lost a vote, and starts as a learner.
+///
+/// As text: `broker=stage,number:directory id/...,name`.
+public record AddedShard(String name, Stage stage, SortedMap<Integer, String> founders) {
+    static final String PREFIX = "broker=";
+
+    /// In this order, and never back.
+    public enum Stage {
+        /// Each node opens a log for it. It is not advertised to clients.
+        COMING,
+        /// Consumers may read its queues, producers do not know them yet: so nobody misses the first messages.
+        READABLE,
+        OPEN
+    }
+
+    public AddedShard {
+        founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
+    }
+
+    static AddedShard coming(String name) {
+        return new AddedShard(name, Stage.COMING, Collections.emptySortedMap());
+    }
+
+    AddedShard as(Stage next) {
+        return new AddedShard(name, next, founders);
+    }
+
+    static AddedShard parse(String text) {
+        var parts = text.substring(PREFIX.length()).split(",", 3);
+        if (parts.length < 3 || parts[2].isEmpty())
+            throw new IllegalArgumentException("expected broker=stage,founders,name, was '" + text + "'");
+        var founders = new TreeMap<Integer, String>();
+        for (var founder : parts[1].split("/", -1)) {
+            int colon = founder.indexOf(':');
+            if (colon > 0) founders.put(Integer.parseInt(founder.substring(0, colon)), founder.substring(colon + 1));
+            else if (!founder.isEmpty()) throw new IllegalArgumentException("no founder: '" + founder + "'");
+        }
+        return new AddedShard(parts[2], Stage.valueOf(parts[0].toUpperCase(Locale.ROOT)), founders);
+    }
+
+    @Override
+    public String toString() {
+        var voting = founders.entrySet().stream()
+                .map(founder -> founder.getKey() + ":" + founder.getValue())
+                .collect(Collectors.joining("/"));
+        return PREFIX + stage.name().toLowerCase(Locale.ROOT) + "," + voting + "," + name;
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.cluster.config;
+
+import java.time.Duration;
+
+/// How long a reason to reject or accept clients must persist before a node acts on it; only time during which this
+/// node was running counts. `meet` is the time that a new node has to reach its first majority.
+public record AdmissionDelays(Duration shut, Duration open, Duration meet) {
+    private static final Duration CEILING = Duration.ofMinutes(1);
+
+    public AdmissionDelays {
+        check("shut", shut);
+        check("open", open);
+        check("meet", meet);
+    }
+
+    /// A cut-off leader's clients are closed after 1.35 s, including the silence that makes a member
+    /// suspect: the official client waits 3 s for a send. A single heartbeat, which makes a member alive
+    /// for 0.35 s, changes nothing.
+    public static AdmissionDelays standard() {
+        return new AdmissionDelays(Duration.ofSeconds(1), Duration.ofMillis(500), Duration.ofSeconds(5));
+    }
+
+    private static void check(String name, Duration value) {
+        if (value.isNegative() || value.isZero() || value.compareTo(CEILING) > 0)
+            throw new IllegalArgumentException(name + " must be above 0 and at most " + CEILING + ", was " + value);
+    }
+}

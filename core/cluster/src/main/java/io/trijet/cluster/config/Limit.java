@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.cluster.config;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/// The table of a broker's limits and intervals: the default and maximum of each, and a description of those that have
+/// a configuration key.
+///
+/// A request that exceeds a limit is rejected with the limit's name. The minimum is 1.
+public enum Limit {
+    MAX_TOPICS(50_000, 1_000_000, "topics, including the retry topic of each consumer group"),
+    MAX_QUEUES_PER_TOPIC(1024, 65_536, "queues per topic"),
+    MAX_SUBSCRIPTION_GROUPS(20_000, 1_000_000, "consumer groups"),
+    MAX_KEY_VALUES(10_000, 1_000_000, "key-value entries of the name server"),
+    MAX_SETTINGS(20_000, 1_000_000, "settings changed while the cluster runs, over all users and topics"),
+    MAX_FOREIGN_BROKERS(100, 10_000, "brokers of other clusters that are registered with this node"),
+    MAX_FOREIGN_TOPICS(100_000, 1_000_000, "topics of those brokers, counted once per broker name"),
+    MAX_CONSUMER_OFFSETS(250_000, 10_000_000, "offsets of all consumer groups in the queues of one broker name"),
+    MAX_QUEUE_LOCKS(250_000, 10_000_000, "queues of one broker name locked for ordered consumers"),
+    MAX_UNACKNOWLEDGED_COUNT(100_000, 10_000_000, "sends waiting for acknowledgement, per broker name"),
+    MAX_UNACKNOWLEDGED_BYTES(256L << 20, "memory for these sends"),
+    MAX_DELAYED_MESSAGES(10_000_000, 100_000_000, "pending delayed messages, per broker name"),
+    MAX_DELAYED_BYTES(1L << 50, "size of these messages"),
+    MAX_CLIENTS(20_000, 10_000_000, "clients registered at this node"),
+    MAX_GROUPS_PER_CLIENT(256, 1_000_000, "groups in one heartbeat of a client"),
+    MAX_SUBSCRIPTIONS_PER_GROUP(1024, 1_000_000, "subscriptions of a client in one group"),
+    MAX_REGISTERED_BYTES(32L << 20, "memory for all registered clients"),
+    MAX_WAITING_PULLS(100_000, 10_000_000, "pulls that wait for messages, per broker name"),
+    MAX_WAITING_PULLS_PER_CONNECTION(20_000, 10_000_000, "waiting pulls per connection"),
+    MAX_CALLS_PER_CONNECTION(20_000, 10_000_000, "calls in progress on one connection of a gRPC client"),
+    MAX_WAITING_PULL_BYTES(128L << 20, "memory for waiting pulls"),
+    MAX_INVISIBLE_PER_GROUP(1_000_000, 100_000_000, "messages that a consumer group has popped and not acknowledged"),
+    MAX_PENDING_TRANSACTIONS(100_000, 1_000_000, "undecided half messages, per broker name"),
+    MAX_FORWARDED(10_000, 1_000_000, "requests that are being forwarded to other nodes"),
+    MAX_FORWARDED_BYTES(64L << 20, "memory for these requests"),
+    MAX_PARKED(10_000, 1_000_000, "requests that wait for a leader or a topic"),
+    MAX_PARKED_BYTES(64L << 20, "memory for these requests"),
+    ARCHIVE_AFTER(
+            4L << 30,
+            "kept messages on a node's disk, per broker name,"
+                    + " above which the oldest are stored only in the archive, if there is one"),
+    /// A pull is answered with at most so many messages.
+    MAX_PULL_MESSAGES(32, 10_000, ""),
+    /// A pull is answered with at most so many bytes, or with one message.
+    MAX_PULL_BYTES(256 << 10, 8 << 20, ""),
+    /// A filter looks at no more messages for one answer.
+    MAX_PULL_SCANNED(16_384, 1 << 20, ""),
+    /// A consumer that lags this far behind the end of the log is redirected to a follower.
+    FOLLOWER_READ_BYTES(512L << 20, ""),
+    /// After so much log there is a checkpoint of the state, whatever `CHECKPOINT_INTERVAL` says.
+    CHECKPOINT_LOG_BYTES(256L << 20, ""),
+    CHECKPOINT_INTERVAL(Duration.ofSeconds(5), Duration.ofHours(1)),
+    /// How often the log is looked at for what it no longer needs.
+    RETENTION_INTERVAL(Duration.ofSeconds(10), Duration.ofHours(1)),
+    /// How long a send waits to become safe where that is not decided by a majority. Stock clients give up after 3 s.
+    SLAVE_TIMEOUT(Duration.ofMillis(2500), Duration.ofSeconds(5)),
+    /// For how long consumer offsets are gathered before they are logged.
+    OFFSET_BATCH(Duration.ofMillis(200), Duration.ofSeconds(10)),
+    /// How long a pull waits for messages. The official client gives up after 30 s.
+    MAX_PULL_HOLD(Duration.ofSeconds(20), Duration.ofSeconds(25)),
+    /// After such a silence a client is forgotten.
+    CLIENT_EXPIRY(Duration.ofMinutes(2), Duration.ofHours(1)),
+    /// How long a send may wait behind others of its connection. Official clients give up after 3 s.
+    MAX_SEND_WAIT(Duration.ofMillis(1500), Duration.ofDays(3650)),
+    /// How long a send waits for a leader.
+    SEND_PARKING(Duration.ofSeconds(2), Duration.ofMillis(2900)),
+    /// A forwarded request is answered within this time of its arrival, or its connection is closed: official
+    /// clients give up after 3 s.
+    REQUEST_BUDGET(Duration.ofMillis(2500), Duration.ofMillis(2900)),
+    /// The replicas of a node that is down for this long are rebuilt on other nodes.
+    REPAIR_AFTER(Duration.ofMinutes(30), Duration.ofDays(3650)),
+    /// Replicas move when disk usage has been uneven for this long.
+    BALANCE_AFTER(Duration.ofMinutes(10), Duration.ofDays(3650)),
+    /// When a cluster has had too few broker names for its nodes for so long, it gets more.
+    ADD_BROKER_NAMES_AFTER(Duration.ofSeconds(30), Duration.ofDays(3650)),
+    /// The longest interval at which a client refreshes its routes or rebalances its queues.
+    ROUTE_REFRESH(Duration.ofSeconds(30), Duration.ofHours(1)),
+    /// For how long an object stays in the archive after the cluster has stopped needing it: backups still do.
+    ARCHIVE_GRACE(Duration.ofDays(7), Duration.ofDays(3650)),
+    /// For how long consumers' offsets are validated after a generation has begun.
+    VALIDATE_OFFSETS_FOR(Duration.ofDays(7), Duration.ofDays(3650)),
+    /// How long a route request waits for an election.
+    ROUTE_HOLD(Duration.ofSeconds(2), Duration.ofMillis(2900));
+
+    /// Unit of a limit's value.
+    public enum Unit {
+        COUNT,
+        BYTES,
+        NANOS
+    }
+
+    private final Unit unit;
+    private final long standard;
+    private final long max;
+    private final String meaning;
+
+    Limit(int standard, int max, String meaning) {
+        this(Unit.COUNT, standard, max, meaning);
+    }
+
+    Limit(long standard, String meaning) {
+        this(Unit.BYTES, standard, Long.MAX_VALUE, meaning);
+    }
+
+    Limit(Duration standard, Duration max) {
+        this(Unit.NANOS, standard.toNanos(), max.toNanos(), "");
+    }
+
+    Limit(Unit unit, long standard, long max, String meaning) {
+        this.unit = unit;
+        this.standard = standard;
+        this.max = max;
+        this.meaning = meaning;
+    }
+
+    /// The name in error messages and in the configuration.
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Unit unit() {
+        return unit;
+    }
+
+    /// The default.
+    public long standard() {
+        return standard;
+    }
+
+    /// For people; empty if the configuration has no key for it.
+    public String meaning() {
+        return meaning;
+    }
+
+    void check(long value) {
+        if (value >= 1 && value <= max) return;
+        throw new IllegalArgumentException(
+                unit == Unit.NANOS
+                        ? key() + " must be above 0 and at most " + Duration.ofNanos(max) + ", was "
+                                + Duration.ofNanos(value)
+                        : key() + " must be 1 to " + max + ", was " + value);
+    }
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.cluster.forming;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.ClusterNodes;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.forming.FormingMessage.Kind;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Disk;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Meter;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.storage.DataDirectory;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Forms a cluster from nodes whose data directories were formatted separately: they agree on the list of initial
+/// members before any of them can vote.
+///
+/// Such a directory contains the file `FORMING` until the list is decided. No broker runs on it before that, so it has
+/// made no promises. The member whose name sorts first writes the list (`InitialMembers`) once **every** other member
+/// has reported to this very process that it is also unformed. The others adopt the list from any member that has it.
+/// So while one member knows the list, a disk that was lost and reformatted can never become an initial member this
+/// way; it joins as a learner.
+///
+/// Runs before the `BrokerNode`, and then alongside it to respond to other members. Owned by one lane; `waitsFor` is
+/// thread-safe. A member of an earlier version never responds: it belongs to a cluster that is already formed.
+public final class ClusterForming {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterForming.class);
+    private static final String FILE = "FORMING";
+    /// No shard can have this name.
+    private static final String CHANNEL = "cluster forming";
+
+    private static final long AGAIN_NANOS = 300_000_000L;
+    /// After so many questions without an answer, half a minute, a member that is connected is of an
+    /// earlier version.
+    private static final int MAX_REQUESTS = 100;
+
+    private final Disk disk;
+    private final NodeId self;
+    private final List<NodeId> members;
+    /// The received node list, once the cluster has one.
+    private final ClusterNodes nodes;
+    private final String directoryId;
+    private final Network network;
+    private final Lane lane;
+    private final Clock clock;
+    private final Meter meter;
+    private final long requestNumber;
+    private final Consumer<Optional<IOException>> whenDecided;
+    private final Map<NodeId, Peer> peers = new HashMap<>();
+    private boolean isDecided;
+    private SequencedMap<NodeId, String> initialMembers;
+    private NodeList listed = NodeList.AS_FORMED;
+    private int level;
+    private volatile String waitsFor = "";
+
+    /// State of another connected member.
+    private static final class Peer {
+        int asked;
+        Optional<String> unformed = Optional.empty();
+        boolean isFormed;
+        boolean isConfiguredOtherwise;
+
+        boolean isHeard() {
+            return isFormed || unformed.isPresent();
+        }
+
+        boolean isFormedUnknown() {
+            return !isConfiguredOtherwise && (isFormed || (unformed.isEmpty() && asked >= MAX_REQUESTS));
+        }
+    }
+
+    /// `whenDecided` is called on the lane when a broker may run on the directory, or with the reason why the
+    /// decision could not be stored.
+    public ClusterForming(
+            NodeConfig config, Environment environment, Lane lane, Consumer<Optional<IOException>> whenDecided)
+            throws IOException {
+        disk = environment.disk();
+        self = config.self();
+        nodes = config.nodes();
+        members =
+                config.members().stream().map(NodeConfig.Member::node).sorted().toList();
+        directoryId = DataDirectory.identity(disk)
+                .map(found -> InitialMembers.directoryId(found.directoryId()))
+                .orElseThrow(() -> new IOException("the data directory is not formatted: run 'trijet format'"));
+        network = environment.network();
+        this.lane = lane;
+        clock = environment.clock();
+        meter = environment.meter();
+        requestNumber = environment.randomness().nextLong();
+        this.whenDecided = whenDecided;
+        initialMembers = InitialMembers.read(disk);
+        level = FeatureLevel.open(disk).current();
+        isDecided = !initialMembers.isEmpty() || !isPending(disk);
+    }
+
+    /// Leaves the list of initial members to the first start. Durable on return.
+    public static void postpone(Disk disk) throws IOException {
+        disk.replace(FILE, MemorySegment.ofArray(new byte[] {'\n'}));
+    }
+
+    /// True if no broker has ever run on this directory, and none may until the cluster is formed.
+    public static boolean isPending(Disk disk) {
+        return disk.exists(FILE);
+    }
+
+    /// Starts to answer others and, if this directory is undecided, to ask them. On the lane.
+    public void start() {
+        if (isDecided) report();
+        else askAll();
+        network.onReceive(CHANNEL, lane, new Incoming());
+    }
+
+    /// The members that are missing, for people; empty once it is decided.
+    public Optional<String> waitsFor() {
+        var why = waitsFor;
+        return why.isEmpty() ? Optional.empty() : Optional.of(why);
+    }
+
+    private void askAll() {
+        if (isDecided) return;
+        peers.forEach((member, peer) -> {
+            if (peer.unformed.isEmpty()) peer.asked++;
+            send(member, Kind.ASK, requestNumber, configured(""));
+        });
+        decide();
+        describe();
+        lane.at(clock.nanos() + AGAIN_NANOS, this::askAll);
+    }
+
+    private void send(NodeId to, Kind kind, long answered, SortedMap<NodeId, String> list) {
+        var known = kind == Kind.FORMED ? nodes.list() : NodeList.AS_FORMED;
+        network.send(to, CHANNEL, new FormingMessage(kind, answered, level, list, known).encode(), MemorySegment.NULL);
+    }
+
+    /// The configured members, this one with `own`.
+    private SortedMap<NodeId, String> configured(String own) {
+        var list = new TreeMap<NodeId, String>();
+        for (var member : members) list.put(member, member.equals(self) ? own : "");
+        return list;
+    }
+
+    private void answer(NodeId from, FormingMessage asked) {
+        if (isDecided) send(from, Kind.FORMED, asked.requestNumber(), new TreeMap<>(initialMembers));
+        else send(from, Kind.UNFORMED, asked.requestNumber(), configured(directoryId));
+    }
+
+    private void learn(NodeId from, FormingMessage reported) {
+        var peer = peers.computeIfAbsent(from, _ -> new Peer());
+        if (reported.kind() == Kind.UNFORMED) {
+            peer.isConfiguredOtherwise =
+                    !List.copyOf(reported.members().keySet()).equals(members);
+            peer.unformed = Optional.ofNullable(reported.members().get(from)).filter(_ -> !peer.isConfiguredOtherwise);
+        } else {
+            peer.isFormed = true;
+            peer.unformed = Optional.empty();
+            peer.isConfiguredOtherwise = !fits(reported);
+            if (!reported.members().isEmpty() && !peer.isConfiguredOtherwise) {
+                listed = reported.nodes();
+                take(reported.members(), Math.clamp(reported.level(), FeatureLevel.FIRST, FeatureLevel.NEWEST));
+            }
+        }
+        decide();
+    }
+
+    /// Once the nodes have changed, the cluster's list counts, and not what is configured here.
+    private boolean fits(FormingMessage reported) {
+        if (reported.nodes().isAsFormed())
+            return reported.members().isEmpty()
+                    || List.copyOf(reported.members().keySet()).equals(members);
+        return reported.nodes().isPresent(self);
+    }
+
+    private void decide() {
+        if (isDecided) return;
+        int others = members.size() - 1;
+        var list = new TreeMap<NodeId, String>();
+        peers.forEach((member, peer) -> peer.unformed.ifPresent(theirs -> list.put(member, theirs)));
+        if (list.size() == others && self.equals(members.getFirst())) {
+            list.put(self, directoryId);
+            take(list, FeatureLevel.NEWEST);
+            return;
+        }
+        // Members that belong to a cluster but do not know its initial members: their disks were replaced, or
+        // they run an earlier version.
+        long formed = peers.values().stream().filter(Peer::isFormedUnknown).count();
+        if (formed > members.size() / 2 || formed == others) take(new TreeMap<>(), FeatureLevel.FIRST);
+    }
+
+    /// Stores the list of initial members, which is empty if no member knows it, and the feature level.
+    private void take(SortedMap<NodeId, String> list, int clusterLevel) {
+        if (isDecided) return;
+        try {
+            if (!listed.isAsFormed()) StoredNodes.write(disk, listed);
+            if (list.isEmpty()) FeatureLevel.begin(disk, clusterLevel);
+            else InitialMembers.write(disk, new TreeMap<>(list), clusterLevel);
+        } catch (IOException e) {
+            whenDecided.accept(Optional.of(e));
+            return;
+        }
+        initialMembers = new TreeMap<>(list);
+        level = clusterLevel;
+        isDecided = true;
+        LOG.info("cluster formed node={} votes={}", self, directoryId.equals(initialMembers.get(self)));
+        report();
+    }
+
+    private void report() {
+        waitsFor = "";
+        try {
+            if (isPending(disk)) {
+                disk.delete(FILE);
+                disk.fsyncNames();
+            }
+            whenDecided.accept(Optional.empty());
+        } catch (IOException e) {
+            whenDecided.accept(Optional.of(e));
+        }
+    }
+
+    private void describe() {
+        if (isDecided) return;
+        var missing = new ArrayList<NodeId>();
+        var different = new ArrayList<NodeId>();
+        for (var member : members) {
+            var peer = peers.get(member);
+            if (peer != null && peer.isConfiguredOtherwise) different.add(member);
+            else if (!member.equals(self) && (peer == null || !peer.isHeard())) missing.add(member);
+        }
+        if (!different.isEmpty())
+            waitsFor = "the cluster is not formed yet: the configuration of " + different + " lists members other than "
+                    + members + ": use the same list on every node";
+        else if (!missing.isEmpty())
+            waitsFor = "the cluster is not formed yet: " + missing
+                    + " cannot be reached. Run 'trijet format' and 'trijet server' there too, with the same"
+                    + " members, cluster and secret-file. If this directory replaces a lost one and the other"
+                    + " nodes are already running, run 'trijet format' here again with --cluster-id ID,"
+                    + " where ID is clusterId in /v1/node of any of them; this directory holds no messages yet";
+        else waitsFor = "the cluster is being formed: wait";
+    }
+
+    private final class Incoming implements Network.Receiver {
+        @Override
+        public void received(NodeId from, MemorySegment message) {
+            var decoded = FormingMessage.decode(message);
+            if (decoded.isEmpty()) meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
+            else if (decoded.get().kind() == Kind.ASK) answer(from, decoded.get());
+            else if (!isDecided && decoded.get().requestNumber() == requestNumber) learn(from, decoded.get());
+        }
+
+        /// It may be another process than before, on another disk.
+        @Override
+        public void connected(NodeId member) {
+            peers.put(member, new Peer());
+            if (!isDecided) send(member, Kind.ASK, requestNumber, configured(""));
+        }
+
+        @Override
+        public void lost(NodeId member) {
+            peers.remove(member);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.cluster.retention;
+
+import io.trijet.cluster.config.StoredSettings;
+import io.trijet.cluster.config.LiveSettings;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.retention.RetentionAgreement.NodeValues;
+import io.trijet.environment.Clock;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.name.SettingScope;
+import io.trijet.storage.Retention;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The cluster's retention as this node knows it. All code that deletes messages consults this, never the node's own
+/// settings. One instance per node; readable from any thread, and updated by the first shard's lane.
+///
+/// Nodes report the values in their configuration files, and the first shard's leader records the reports in the
+/// settings table, so that a node's values also apply while it is down. Values that an operator sets at runtime
+/// override them for every node, and so take effect even while nodes are down.
+public final class ClusterRetention {
+    /// The scope of the settings table that has each node's `FileSettings` under its name. Operators cannot name it.
+    public static final String FILES_SCOPE = "files";
+
+    private final NodeConfig config;
+    private final StoredSettings.Source stored;
+    private final FileSettings own;
+    private final NodeReports reports;
+    private final ClusterDisks disks;
+    private final DeletionForecasts forecasts = new DeletionForecasts();
+    /// The values of `table` that were parsed, because parsing one reads a whole configuration.
+    private final Map<Map.Entry<ComparedSetting, String>, Optional<Long>> parsed = new ConcurrentHashMap<>();
+
+    private volatile StoredSettings table;
+    private volatile RetentionAgreement agreement;
+
+    public ClusterRetention(NodeConfig config, Clock clock, StoredSettings.Source stored) {
+        this.config = config;
+        this.stored = stored;
+        own = FileSettings.of(config.live().first(), config.live().reader().archiveLocation());
+        reports = new NodeReports(clock);
+        disks = new ClusterDisks(config, reports);
+        table = stored.settings();
+        agreement = agreementWith(table);
+        stored.listen(this::settingsChanged);
+    }
+
+    public RetentionAgreement agreement() {
+        return agreement;
+    }
+
+    /// The limits of every log: the longest time and the largest size of any node.
+    public Retention.Limits limits() {
+        return agreement.limits(config.settings().retention());
+    }
+
+    public ClusterDisks disks() {
+        return disks;
+    }
+
+    public DeletionForecasts forecasts() {
+        return forecasts;
+    }
+
+    /// The agreement as it would be after this change. Throws `IllegalArgumentException` for a wrong key or value.
+    public RetentionAgreement after(SettingScope scope, SettingsChange change) {
+        var reader = config.live().reader();
+        var removed = change.removed().stream().map(reader::key).toList();
+        return agreementWith(table.after(scope.toString(), reader.checked(change.set()), removed));
+    }
+
+    /// What an operator should correct, each with what to do.
+    public List<String> warnings() {
+        var now = agreement;
+        var warnings = new ArrayList<>(now.differences());
+        if (!reports.isStarting()) now.pause().ifPresent(warnings::add);
+        disks.warning().ifPresent(warnings::add);
+        return warnings;
+    }
+
+    public NodeReport ownReport() {
+        return new NodeReport(own, disks.own());
+    }
+
+    public void received(NodeId from, NodeReport report) {
+        if (reports.put(from, report)) agreement = agreementWith(table);
+    }
+
+    /// Called once a second with the members that are down.
+    public void observe(Collection<NodeId> down) {
+        reports.observe(members(), down);
+        agreement = agreementWith(table);
+    }
+
+    /// The change that brings the recorded files in `latest` up to date; empty if they are.
+    public Optional<SettingsChange> unrecorded(StoredSettings latest) {
+        var recorded = latest.of(FILES_SCOPE);
+        var changed = new TreeMap<String, String>();
+        for (var node : members())
+            reported(node)
+                    .map(FileSettings::encode)
+                    .filter(text -> !text.equals(recorded.get(node.name())))
+                    .ifPresent(text -> changed.put(node.name(), text));
+        var names = members().stream().map(NodeId::name).toList();
+        var gone =
+                recorded.keySet().stream().filter(name -> !names.contains(name)).toList();
+        if (changed.isEmpty() && gone.isEmpty()) return Optional.empty();
+        return Optional.of(new SettingsChange(changed, gone));
+    }
+
+    private void settingsChanged() {
+        var shown = stored.settings();
+        if (shown == table) return;
+        table = shown;
+        parsed.clear();
+        agreement = agreementWith(shown);
+    }
+
+    private List<NodeId> members() {
+        return config.members().stream().map(NodeConfig.Member::node).toList();
+    }
+
+    private RetentionAgreement agreementWith(StoredSettings settings) {
+        SortedMap<NodeId, NodeValues> nodes = new TreeMap<>();
+        nodes.put(config.self(), values(file(config.self(), settings), settings.changesOf(config.self())));
+        for (var node : members()) {
+            var file = file(node, settings);
+            if (file.isPresent() || !reports.isLongAbsent(node))
+                nodes.put(node, values(file, settings.changesOf(node)));
+        }
+        return new RetentionAgreement(nodes);
+    }
+
+    /// What the running process of a node was started with.
+    private Optional<FileSettings> reported(NodeId node) {
+        return node.equals(config.self())
+                ? Optional.of(own)
+                : reports.fresh(node).map(NodeReport::settings);
+    }
+
+    /// A larger value counts as soon as it is reported, a smaller one only once it is recorded.
+    private Optional<FileSettings> file(NodeId node, StoredSettings settings) {
+        var recorded =
+                Optional.ofNullable(settings.of(FILES_SCOPE).get(node.name())).flatMap(FileSettings::decode);
+        var reported = reported(node);
+        if (reported.isPresent()) return recorded.map(reported.get()::atLeast).or(() -> reported);
+        return recorded.or(() -> reports.last(node).map(NodeReport::settings));
+    }
+
+    private NodeValues values(Optional<FileSettings> file, LiveSettings.Changes changes) {
+        var values = new EnumMap<ComparedSetting, Long>(ComparedSetting.class);
+        file.ifPresent(known -> values.putAll(known.values()));
+        for (var setting : ComparedSetting.values()) {
+            var text =
+                    changes.node().getOrDefault(setting.key(), changes.cluster().get(setting.key()));
+            if (text == null) continue;
+            var value = parsed.computeIfAbsent(Map.entry(setting, text), _ -> setting.parse(text, config.live()));
+            values.put(setting, value.orElse(RetentionAgreement.UNLIMITED));
+        }
+        return new NodeValues(values, file.map(FileSettings::archive));
+    }
+}

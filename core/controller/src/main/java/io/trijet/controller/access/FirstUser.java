@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.access;
+
+import io.trijet.cluster.config.AccessSettings;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Leadership;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.Appender;
+import io.trijet.shard.feature.Feature;
+import io.trijet.shard.state.AccessTable;
+import io.trijet.shard.state.SharedCatalog;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.state.User;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates the configured super user while the cluster has none that can authenticate (RocketMQ:
+/// `initAuthenticationUser`).
+///
+/// Owned by the first shard's lane, on its leader. Checks once a second, so no transient failure prevents it
+/// permanently. A cluster restored with a different key cannot decrypt the secrets of its old users, so it gets this
+/// user again.
+public final class FirstUser implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(FirstUser.class);
+
+    private final AccessSettings settings;
+    private final FeatureLevel level;
+    private final StateMachine machine;
+    private final Appender appender;
+    private final SharedCatalog shared;
+    /// The users among which there is one.
+    private @Nullable AccessTable sufficient;
+    /// The last reason that was logged.
+    private String unused = "";
+
+    public FirstUser(
+            AccessSettings settings,
+            FeatureLevel level,
+            StateMachine machine,
+            Appender appender,
+            SharedCatalog shared) {
+        this.settings = settings;
+        this.level = level;
+        this.machine = machine;
+        this.appender = appender;
+        this.shared = shared;
+    }
+
+    /// Before the first request is served: until there is a super user, a permissive cluster lets anybody make one.
+    @Override
+    public void leadership(Leadership leadership) {
+        if (leadership instanceof Leadership.Leading) everySecond();
+    }
+
+    @Override
+    public void everySecond() {
+        if (settings.firstUser().isPresent()) look();
+    }
+
+    private void look() {
+        var table = machine.state().catalog().access();
+        boolean isTooEarly = level.rejection("users").isPresent();
+        if (table == sufficient || isTooEarly) return;
+        var first = settings.firstUser().orElseThrow();
+        if (hasSuperUser(table)) {
+            if (!shared.isKnown()) return;
+            sufficient = table;
+            reportUnused(table, first);
+            return;
+        }
+        if (!appender.isOpen()) return;
+        var sealed = settings.secrets().seal(first.user(), first.secret());
+        LOG.info("first super user created name={}", first.user());
+        machine.propose(new StateChange.UserPut(new User(first.user(), sealed, true, true)), AppendListener.NOBODY);
+    }
+
+    /// Warns if the file has no effect, because an operator who edits it expects it to have one.
+    private void reportUnused(AccessTable table, Credentials first) {
+        var user = table.user(first.user());
+        var why = "";
+        if (user == null || !user.isSuper()) why = "the cluster has a different super user";
+        else if (!settings.secrets().open(user.name(), user.sealedSecret()).equals(Optional.of(first.secret())))
+            why = "this user has a different secret";
+        if (!why.isEmpty() && !why.equals(unused))
+            LOG.warn(
+                    "first-user-file is ignored name={} reason=\"{}\": set a new secret with"
+                            + " 'trijet user secret', or with 'trijet user recover' if the old one is lost",
+                    first.user(),
+                    why);
+        unused = why;
+    }
+
+    private boolean hasSuperUser(AccessTable table) {
+        return table.users().stream()
+                .anyMatch(user -> user.isSuper()
+                        && user.isEnabled()
+                        && settings.secrets()
+                                .open(user.name(), user.sealedSecret())
+                                .isPresent());
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.access;
+
+import io.trijet.cluster.config.AccessMode;
+import io.trijet.dispatch.route.RequestRouter;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Leadership;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
+import io.trijet.shard.state.SharedCatalog;
+import java.util.Optional;
+
+/// Determines the position that this node's catalog must reach (Raft: read index), at startup and after a partition.
+///
+/// Owned by the first shard's lane. Queries the leader, which responds once it has confirmed its leadership: everything
+/// that was safe before lies below the returned position. Retries until it gets a response.
+public final class ReadIndex implements Feature {
+    private final ShardContext context;
+    private final SharedCatalog catalog;
+    private final FeatureLevel level;
+    private final RequestRouter router;
+    private final boolean hasUsers;
+    private boolean isAsking;
+
+    public ReadIndex(ShardContext context, SharedCatalog catalog, FeatureLevel level, RequestRouter router) {
+        this.context = context;
+        this.catalog = catalog;
+        this.level = level;
+        this.router = router;
+        hasUsers = context.config().settings().access().mode() != AccessMode.DISABLED;
+    }
+
+    @Override
+    public void start() {
+        ask();
+    }
+
+    @Override
+    public void leadership(Leadership leadership) {
+        ask();
+    }
+
+    @Override
+    public void everySecond() {
+        ask();
+    }
+
+    /// Members of version 0.1.0 do not know the question, and such a cluster has neither users nor settings.
+    private void ask() {
+        boolean isNeeded = hasUsers || catalog.isNeededCurrent();
+        boolean isKnown = level.rejection("users").isEmpty();
+        if (!isNeeded || isAsking || catalog.isCurrent() || !isKnown) return;
+        isAsking = true;
+        int lapses = catalog.lapses();
+        router.askOwnShard(context, RequestCode.READ_INDEX, Fields.NONE, answer -> heard(answer, lapses));
+    }
+
+    private void heard(Optional<Frame> answer, int lapses) {
+        isAsking = false;
+        answer.filter(frame -> frame.code() == ResponseCode.SUCCESS)
+                .map(frame -> frame.fields().get("position"))
+                .ifPresent(position -> catalog.require(Long.parseLong(position), lapses));
+    }
+}

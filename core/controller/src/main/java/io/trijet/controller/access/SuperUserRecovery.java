@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.access;
+
+import io.trijet.cluster.config.UserSecrets;
+import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.route.RequestRouter;
+import io.trijet.environment.Disk;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.HeapBytes;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.RequestSignature;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.SuperUserFile;
+import io.trijet.protocol.body.UserInfo;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
+import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.state.AccessTable;
+import io.trijet.shard.state.SharedCatalog;
+import io.trijet.shard.state.StateMachine;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates or resets the super user specified by a file in this node's data directory (`SuperUserFile`).
+///
+/// Owned by the first shard's lane, on every node. Anyone who can write to that directory and start a node can read
+/// every user's secret, so the node signs its request to the leader as an existing super user: no member has to trust
+/// an unsigned request. A file placed while the node is stopped is processed once there is a leader. It is processed at
+/// most once, so a node that crashed meanwhile does not restore a secret that may have been replaced since.
+public final class SuperUserRecovery implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(SuperUserRecovery.class);
+
+    /// Parts of the shard that the recovery reads and asks.
+    public record Parts(
+            ShardLeadership leadership,
+            StateMachine machine,
+            SharedCatalog catalog,
+            AccessControl access,
+            RequestRouter router) {}
+
+    private final ShardContext context;
+    private final Parts parts;
+    private final UserSecrets secrets;
+    private final Disk data;
+    /// Taken from the file and not done yet.
+    private @Nullable Credentials wanted;
+    private boolean isAsked;
+    private boolean isUnreadable;
+
+    public SuperUserRecovery(ShardContext context, Parts parts) {
+        this.context = context;
+        this.parts = parts;
+        secrets = context.config().settings().access().secrets();
+        data = context.environment().disk();
+    }
+
+    @Override
+    public void everySecond() {
+        if (isAsked || (wanted == null && !data.exists(SuperUserFile.NAME))) return;
+        try {
+            if (wanted == null) take();
+            if (wanted != null) ask(wanted);
+            isUnreadable = false;
+        } catch (IOException e) {
+            if (!isUnreadable)
+                LOG.warn("cannot use file {} in the data directory reason=\"{}\"", SuperUserFile.NAME, e.toString());
+            isUnreadable = true;
+        }
+    }
+
+    private void take() throws IOException {
+        boolean isReady = parts.catalog.isKnown() && parts.leadership.leader().isPresent();
+        if (!isReady) return;
+        var text = HeapBytes.text(data.read(SuperUserFile.NAME));
+        switch (SuperUserFile.parse(text)) {
+            case SuperUserFile.Wanted(var user) -> {
+                write(new SuperUserFile.Taken());
+                wanted = user;
+            }
+            case SuperUserFile.Taken _ ->
+                write(new SuperUserFile.Rejected("the node stopped before it knew the outcome:"
+                        + " try the secret, and repeat the recovery if it is rejected"));
+            case SuperUserFile.Rejected(var why) -> {
+                if (!text.startsWith(SuperUserFile.REJECTED)) write(new SuperUserFile.Rejected(why));
+            }
+        }
+    }
+
+    private void write(SuperUserFile answer) throws IOException {
+        data.replace(SuperUserFile.NAME, HeapBytes.of(answer.text()));
+    }
+
+    private void ask(Credentials user) {
+        isAsked = true;
+        parts.router.askOwnShard(context, request(user), answer -> answered(user, answer));
+    }
+
+    private Frame request(Credentials user) {
+        var table = parts.machine.state().catalog().access();
+        int code = table.user(user.user()) == null ? RequestCode.AUTH_CREATE_USER : RequestCode.AUTH_UPDATE_USER;
+        var info = new UserInfo(user.user(), Optional.of(user.secret()), Optional.of(true), Optional.of(true));
+        var request = RequestRouter.requestFrame(code, Fields.of("username", user.user()), info.encode());
+        return superUser(table)
+                .map(known -> new RequestSignature(known.secret()).sign(request, known.user()))
+                .orElse(request);
+    }
+
+    /// One that can sign in.
+    private Optional<Credentials> superUser(AccessTable table) {
+        return table.users().stream()
+                .filter(user -> user.isSuper() && user.isEnabled())
+                .flatMap(
+                        user -> secrets
+                                .open(user.name(), user.sealedSecret())
+                                .map(secret -> new Credentials(user.name(), secret))
+                                .stream())
+                .findFirst();
+    }
+
+    /// Without an answer it is asked again: to do it twice changes nothing.
+    private void answered(Credentials user, Optional<Frame> answer) {
+        isAsked = false;
+        if (answer.isEmpty() || answer.get().code() == ResponseCode.SYSTEM_BUSY) return;
+        wanted = null;
+        try {
+            if (answer.get().code() == ResponseCode.SUCCESS) {
+                parts.access.recovered(user.user());
+                data.delete(SuperUserFile.NAME);
+                data.fsyncNames();
+            } else {
+                var why = String.valueOf(answer.get().remark());
+                LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), why);
+                write(new SuperUserFile.Rejected(why));
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "file {} remains in the data directory: delete it reason=\"{}\"", SuperUserFile.NAME, e.toString());
+        }
+    }
+}

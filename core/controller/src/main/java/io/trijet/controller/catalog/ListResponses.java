@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.catalog;
+
+import io.trijet.environment.MemoryAccount;
+import io.trijet.environment.MemoryShare;
+import io.trijet.environment.Tunable;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.json.StepwiseEncoder;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestMemory;
+import java.util.ArrayDeque;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Responds to requests for all topics or all groups, in steps: encoding a whole catalog at once can take longer than
+/// an election timeout.
+///
+/// Requests are served in order, so only one response is built at a time. Owned by the first shard's lane.
+public final class ListResponses {
+    private static final Tunable VALUES_PER_STEP = new Tunable("ListResponses.VALUES_PER_STEP", 20_000, 640);
+
+    /// A response whose body is not yet encoded.
+    public record Draft(Fields fields, StepwiseEncoder body) {}
+
+    private record Waiting(Exchange exchange, Supplier<Draft> draft) {}
+
+    private final ShardContext context;
+    private final MemoryAccount share;
+    private final RequestMemory memory;
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    /// The response to the first waiting request, once it is begun.
+    private @Nullable Draft current;
+
+    public ListResponses(ShardContext context) {
+        this.context = context;
+        share = context.memory().open(MemoryShare.REQUESTS);
+        memory = new RequestMemory(context.memory());
+    }
+
+    /// Calls `draft` when it is this request's turn. A request that has no memory to wait in is rejected as busy.
+    public void respond(Exchange exchange, Supplier<Draft> draft) {
+        if (!waiting.isEmpty() && !share.hasRoom(RequestMemory.headBytes(exchange.request()))) {
+            exchange.reject(ResponseCode.SYSTEM_BUSY, share.reject());
+            return;
+        }
+        waiting.add(new Waiting(exchange, draft));
+        if (waiting.size() == 1) step();
+        exchange.holdIn(memory);
+    }
+
+    private void step() {
+        var first = waiting.getFirst();
+        first.exchange.guard(() -> encode(first));
+        if (first.exchange.isAnswered()) {
+            waiting.removeFirst();
+            current = null;
+        }
+        if (!waiting.isEmpty()) context.lane().yieldThen(this::step);
+    }
+
+    private void encode(Waiting request) {
+        var draft = current == null ? request.draft.get() : current;
+        current = draft;
+        if (draft.body.writeValues(context.tuned(VALUES_PER_STEP)))
+            request.exchange.answer(Response.ok(draft.fields, draft.body.finish()));
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reports this node's free disk space to the members of a cluster until it is stopped, and may ask them, one after
+/// another, to admit it; `JoinRequests` decides. Runs on a node whose data directory never belonged to a cluster and
+/// that is not a configured member.
+///
+/// The response to a `JoinMessage` that asks to join is the reason why the node has to wait, as text; it is empty for a
+/// listed node. Owned by one lane; `waitsFor` is thread-safe.
+public final class ClusterJoining {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterJoining.class);
+    private static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
+    /// So often each member is asked before it is said that none answers.
+    private static final int PATIENCE = 4;
+
+    private static final int LONGEST = 2_000;
+
+    private final Environment environment;
+    private final Lane lane;
+    private final List<NodeId> members;
+    private final Optional<Address> own;
+    private int requests;
+    private int unanswered;
+    private boolean isOver;
+    private volatile String waitsFor = "";
+
+    /// `members` are the others, at least one; `own` is the address at which they reach this node, and empty if it
+    /// waits for an operator.
+    public ClusterJoining(List<NodeId> members, Optional<Address> own, Environment environment, Lane lane) {
+        this.members = List.copyOf(members);
+        this.environment = environment;
+        this.lane = lane;
+        this.own = own;
+    }
+
+    /// On the lane.
+    public void start() {
+        environment.network().onReceive(Network.JOINING, lane, this::received);
+        ask();
+    }
+
+    /// On the lane.
+    public void stop() {
+        isOver = true;
+        waitsFor = "";
+    }
+
+    /// A human-readable reason why this node is not in the cluster yet; empty once it was notified that it is.
+    public Optional<String> waitsFor() {
+        var why = waitsFor;
+        return why.isEmpty() ? Optional.empty() : Optional.of(why);
+    }
+
+    private void ask() {
+        if (isOver) return;
+        if (own.isPresent() && unanswered++ == PATIENCE * members.size())
+            say("none of " + members + " responds. Start them with the same cluster-id and secret-file");
+        var asked = members.get(requests++ % members.size());
+        try {
+            var disk = DiskReport.of(
+                    environment.disk().totalBytes(), environment.disk().usableBytes(), List.of());
+            for (var member : members) {
+                var message = new JoinMessage(disk, own.filter(_ -> member.equals(asked)));
+                environment.network().send(member, Network.JOINING, message.encode(), MemorySegment.NULL);
+            }
+        } catch (IOException e) {
+            unanswered = 0;
+            say("its free disk space cannot be determined: " + e.getMessage());
+        }
+        lane.at(environment.clock().nanos() + AGAIN_NANOS, this::ask);
+    }
+
+    private void received(NodeId from, MemorySegment answer) {
+        if (isOver || answer.byteSize() > LONGEST) return;
+        unanswered = 0;
+        say(HeapBytes.text(answer));
+    }
+
+    private void say(String why) {
+        var now = why.isEmpty() ? "" : "this node is waiting to join the cluster: " + why;
+        if (now.equals(waitsFor)) return;
+        waitsFor = now;
+        LOG.info("{}", now.isEmpty() ? "this node has joined the cluster" : now);
+    }
+}

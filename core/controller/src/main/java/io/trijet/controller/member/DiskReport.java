@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.config.NodeConfig;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/// A node's report on its disk. `shardBytes` is the size of its replica of each shard, by shard number.
+///
+/// ```
+///  0       8      16
+///  ├ total ┼ used ┼ 8 for each shard ─┤
+/// ```
+record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
+    /// Sums of all values of a cluster stay within a `long`.
+    private static final long MAX_BYTES = 1L << 56;
+
+    private static final int FIXED = 2;
+    private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+
+    DiskReport {
+        shardBytes = List.copyOf(shardBytes);
+    }
+
+    /// From what the file system says. Some network file systems claim exbibytes, others nothing.
+    static DiskReport of(long totalBytes, long usableBytes, List<Long> shardBytes) {
+        long total = totalBytes <= 0 ? MAX_BYTES : Math.min(totalBytes, MAX_BYTES);
+        return new DiskReport(total, Math.clamp(totalBytes - usableBytes, 0, total), shardBytes);
+    }
+
+    boolean isPossible() {
+        return totalBytes > 0
+                && totalBytes <= MAX_BYTES
+                && usedBytes >= 0
+                && usedBytes <= totalBytes
+                && shardBytes.stream().allMatch(bytes -> bytes >= 0 && bytes <= MAX_BYTES);
+    }
+
+    /// 0 for a shard that the node does not have yet.
+    long bytesOf(int shard) {
+        return shard < shardBytes.size() ? shardBytes.get(shard) : 0;
+    }
+
+    MemorySegment encode() {
+        var bytes = MemorySegment.ofArray(new byte[Long.BYTES * (FIXED + shardBytes.size())]);
+        bytes.setAtIndex(LONG, 0, totalBytes);
+        bytes.setAtIndex(LONG, 1, usedBytes);
+        for (int shard = 0; shard < shardBytes.size(); shard++)
+            bytes.setAtIndex(LONG, FIXED + shard, shardBytes.get(shard));
+        return bytes;
+    }
+
+    /// Empty if the bytes are no report.
+    static Optional<DiskReport> decode(MemorySegment bytes) {
+        long count = bytes.byteSize() / Long.BYTES;
+        boolean isWhole = bytes.byteSize() % Long.BYTES == 0;
+        if (!isWhole || count < FIXED || count > FIXED + NodeConfig.MAX_SHARDS) return Optional.empty();
+        long[] values = bytes.toArray(LONG);
+        var shardBytes = Arrays.stream(values, FIXED, values.length).boxed().toList();
+        return Optional.of(new DiskReport(values[0], values[1], shardBytes)).filter(DiskReport::isPossible);
+    }
+}

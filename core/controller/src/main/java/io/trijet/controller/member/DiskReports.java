@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.Clock;
+import io.trijet.environment.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+
+/// The latest disk report of each node, and the size of this node's replica of each shard. One instance per node;
+/// thread-safe.
+public final class DiskReports {
+    /// Reports come every second.
+    private static final long VALID_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final NodeConfig config;
+    private final Clock clock;
+    private final AtomicLongArray ownBytes;
+    private final Map<NodeId, Received> heard = new ConcurrentHashMap<>();
+
+    private record Received(DiskReport report, long atNanos) {}
+
+    public DiskReports(NodeConfig config, Clock clock) {
+        this.config = config;
+        this.clock = clock;
+        ownBytes = new AtomicLongArray(NodeConfig.MAX_SHARDS);
+    }
+
+    /// This node stores so much of the shard with this number.
+    public void stores(int shard, long bytes) {
+        ownBytes.set(shard, bytes);
+    }
+
+    List<Long> ownBytes() {
+        return IntStream.range(0, config.shards().size())
+                .mapToObj(ownBytes::get)
+                .toList();
+    }
+
+    void report(NodeId node, DiskReport report) {
+        long now = clock.nanos();
+        // Nodes that are no members come and go.
+        if (heard.put(node, new Received(report, now)) == null)
+            heard.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
+    }
+
+    /// Of the nodes that have reported lately.
+    DiskUsage usage() {
+        long now = clock.nanos();
+        var reports = new TreeMap<NodeId, DiskReport>();
+        heard.forEach((node, last) -> {
+            if (now - last.atNanos() < VALID_NANOS) reports.put(node, last.report());
+        });
+        return new DiskUsage(reports, config.settings().retention().earlyPercent());
+    }
+
+    /// A human-readable reason why the node's disk is too small for the replicas it has yet to receive; empty if it
+    /// is not. A node that was added before it was started could not be rejected for this.
+    public Optional<String> lackOfRoom(NodeId node) {
+        return usage().lackOfRoom(config.nodes().list(), node);
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.config.NodeList.Role;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Decides the changes that give new nodes their share of storage and load. Pure.
+public final class GrowthRule {
+    private static final int DEFAULT_REPLICATION_FACTOR = 3;
+    private static final Pattern LETTERED = Pattern.compile("(.*[-_])[a-z]");
+    /// What is left of the first name, so that a suffix fits.
+    private static final int MAX_STEM_CHARS = NodeConfig.MAX_SHARD_CHARS - 10;
+
+    private GrowthRule() {}
+
+    /// The default replication factor for this number of voters: a cluster that grows beyond three nodes stays at
+    /// three replicas. One that already has more was meant to tolerate more failures.
+    public static int replicationFactor(NodeList before, int voters) {
+        int replicationFactor = before.placement().replicationFactor();
+        boolean outgrows =
+                before.with(Role.VOTER).size() <= DEFAULT_REPLICATION_FACTOR && voters > DEFAULT_REPLICATION_FACTOR;
+        return replicationFactor == 0 && outgrows ? DEFAULT_REPLICATION_FACTOR : replicationFactor;
+    }
+
+    /// The shards to add to `present`, with names that are not in `taken`. Besides the first shard, which every
+    /// node replicates, there should be one per node: then each node leads one, and the replicas divide evenly.
+    static List<String> shards(NodeList list, List<String> present, Set<String> taken) {
+        int voters = list.with(Role.VOTER).size();
+        int replicationFactor = list.placement().replicationFactor();
+        int missing = Math.min(NodeConfig.MAX_SHARDS, 1 + voters) - present.size();
+        if (replicationFactor == 0 || voters <= replicationFactor || missing <= 0) return List.of();
+        return namesLike(present.getFirst())
+                .filter(name -> !present.contains(name) && !taken.contains(name))
+                .limit(missing)
+                .toList();
+    }
+
+    /// After `broker-a` come `broker-b` to `broker-z`, then numbers; after `orders` comes `orders-b`.
+    private static Stream<String> namesLike(String first) {
+        var lettered = LETTERED.matcher(first);
+        var whole = lettered.matches() ? lettered.group(1) : first + "-";
+        var stem = whole.substring(0, Math.min(whole.length(), MAX_STEM_CHARS));
+        return IntStream.iterate(1, place -> place + 1)
+                .mapToObj(place -> place < 26 ? stem + (char) ('a' + place) : stem + (place + 1));
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.environment.Address;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.HeapBytes;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Admits nodes that ask to join (`ClusterJoining`), as `trijet node add` does, following `JoinRule`. Runs on every
+/// member, leader or not, and records the disk reports of all new nodes. Owned by one lane.
+///
+/// The only state is which nodes asked within the last few seconds: a request that is lost, or whose member fails, is
+/// sent again, and a duplicate finds the node already listed.
+public final class JoinRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
+    /// Longer than a node takes to ask every member.
+    private static final long REMEMBERED_NANOS = Duration.ofSeconds(20).toNanos();
+
+    /// The name becomes part of the node list, whose text uses spaces and commas as separators.
+    private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,127}");
+
+    private static final int MAX_ASKING = NodeConfig.MAX_MEMBERS;
+
+    private final Cluster cluster;
+    private final NodeConfig config;
+    private final DiskReports disks;
+    private final Network network;
+    private final Lane lane;
+    private final Environment environment;
+    private final Map<NodeId, Request> asking = new TreeMap<>();
+    private SortedMap<NodeId, String> rejections = new TreeMap<>();
+    /// What the cluster said to the last list; empty if it took it.
+    private String rejected = "";
+    private boolean isChanging;
+
+    private record Request(Address address, long atNanos) {}
+
+    /// The nodes of the cluster, as an operator sees and changes them. Any thread.
+    public interface Cluster {
+        /// The list that the next one follows.
+        NodeList nodes();
+
+        /// `rejection` is called on any thread with the reason for a rejection, or with empty once `next` is
+        /// safe.
+        void change(NodeList next, Consumer<Optional<String>> rejection);
+    }
+
+    public JoinRequests(Cluster cluster, NodeConfig config, DiskReports disks, Environment environment, Lane lane) {
+        this.config = config;
+        this.disks = disks;
+        this.cluster = cluster;
+        this.environment = environment;
+        this.lane = lane;
+        network = environment.network();
+    }
+
+    public void start() {
+        network.onReceive(Network.JOINING, lane, this::received);
+    }
+
+    private void received(NodeId from, MemorySegment message) {
+        var reported = JoinMessage.decode(message)
+                .filter(_ -> NODE.matcher(from.name()).matches());
+        if (reported.isEmpty()) {
+            environment.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
+            return;
+        }
+        disks.report(from, reported.get().disk());
+        reported.get().address().ifPresent(address -> asked(from, address));
+    }
+
+    private void asked(NodeId node, Address address) {
+        long now = environment.clock().nanos();
+        asking.values().removeIf(request -> now - request.atNanos() > REMEMBERED_NANOS);
+        if (asking.size() < MAX_ASKING || asking.containsKey(node)) asking.put(node, new Request(address, now));
+        if (!isChanging) decide();
+        network.send(node, Network.JOINING, HeapBytes.of(answer(node)), MemorySegment.NULL);
+    }
+
+    private void decide() {
+        var addresses = new TreeMap<NodeId, Address>();
+        asking.forEach((node, request) -> addresses.put(node, request.address()));
+        var before = cluster.nodes();
+        var decision = JoinRule.of(before, addresses, config.added().count(before));
+        rejections = decision.rejections();
+        decision.next().ifPresent(this::change);
+    }
+
+    private void change(NodeList next) {
+        isChanging = true;
+        cluster.change(
+                next,
+                rejection -> lane.post(() -> {
+                    isChanging = false;
+                    var why = rejection.orElse("");
+                    if (rejection.isEmpty()) LOG.info("nodes=\"{}\" because new nodes asked to join", next);
+                    else if (!why.equals(rejected)) LOG.warn("join request of new nodes rejected why=\"{}\"", why);
+                    rejected = why;
+                }));
+    }
+
+    /// Empty for a node that is listed.
+    private String answer(NodeId node) {
+        if (cluster.nodes().isPresent(node)) return "";
+        var own = rejections.getOrDefault(node, rejected);
+        return own.isEmpty() ? "the request is being submitted to the other nodes" : own;
+    }
+}

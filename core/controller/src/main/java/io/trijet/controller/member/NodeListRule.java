@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.config.AddedShard;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.config.NodeList.Listed;
+import io.trijet.cluster.config.NodeList.Role;
+import io.trijet.consensus.VotingConfiguration;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationView;
+import io.trijet.replication.ReplicationView.VotersView;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Decides whether one node list of a cluster is a valid successor of another. Pure.
+public final class NodeListRule {
+    /// Each member of a shard has them twice in a file of one page.
+    private static final int MAX_NAME_CHARS = 1_700;
+
+    private NodeListRule() {}
+
+    /// Why not, with what to do; empty if it may. `configured`: the nodes by number if `before` is that of a
+    /// cluster which nobody changed.
+    static Optional<String> objection(NodeList before, List<NodeId> configured, NodeList next) {
+        if (next.number() != before.number() + 1)
+            return Optional.of("the node list was changed concurrently: check it, and try again");
+        var numbered = before.isAsFormed()
+                ? configured
+                : before.nodes().stream().map(Listed::node).toList();
+        var names = next.nodes().stream().map(Listed::node).toList();
+        if (names.size() < numbered.size() || !names.subList(0, numbered.size()).equals(numbered))
+            return Optional.of("nodes keep their numbers, and new ones come last: the current nodes are " + numbered
+                    + ", not " + names);
+        for (int i = 0; i < before.nodes().size(); i++) {
+            var rejection = objection(before.nodes().get(i), next.nodes().get(i));
+            if (rejection.isPresent()) return rejection;
+        }
+        return size(next)
+                .or(() -> voters(next))
+                .or(() -> shards(before.added(), next.added()))
+                .or(() -> founders(next));
+    }
+
+    /// Who founds a shard stays until it has a leader, which lets others in.
+    private static Optional<String> founders(NodeList next) {
+        for (var shard : next.added()) {
+            if (shard.stage() != AddedShard.Stage.COMING) continue;
+            for (int number : shard.founders().keySet())
+                if (next.nodes().get(number).role() == Role.LEFT)
+                    return Optional.of(next.nodes().get(number).node() + " is bootstrapping broker name " + shard.name()
+                            + ": retry shortly");
+        }
+        return Optional.empty();
+    }
+
+    /// Those that the cluster has stay, with their founders: nodes may have voted in them.
+    private static Optional<String> shards(List<AddedShard> before, List<AddedShard> next) {
+        for (int i = 0; i < before.size(); i++) {
+            var was = before.get(i);
+            boolean isKept = i < next.size()
+                    && next.get(i).name().equals(was.name())
+                    && (was.founders().isEmpty() || next.get(i).founders().equals(was.founders()))
+                    && next.get(i).stage().compareTo(was.stage()) >= 0;
+            if (!isKept) return Optional.of("the cluster has broker name " + was.name() + ", which cannot be removed");
+        }
+        return Optional.empty();
+    }
+
+    /// Why the cluster cannot get the shards that are new in the list. `present`: those that it has.
+    static Optional<String> newShards(NodeList before, NodeList next, List<String> present) {
+        var names = new HashSet<>(present);
+        for (var shard : before.added()) names.add(shard.name());
+        for (var shard :
+                next.added().subList(before.added().size(), next.added().size())) {
+            var fault = NodeConfig.faultOfName(shard.name());
+            if (fault.isPresent()) return fault;
+            if (!names.add(shard.name())) return Optional.of("broker name " + shard.name() + " already exists");
+        }
+        return names.size() > NodeConfig.MAX_SHARDS
+                ? Optional.of("a cluster can have at most " + NodeConfig.MAX_SHARDS + " broker names")
+                : Optional.empty();
+    }
+
+    private static Optional<String> objection(Listed before, Listed next) {
+        if (before.role() == Role.LEFT && next.role() != Role.LEFT)
+            return Optional.of(
+                    before.node() + " has left the cluster: give the node another name, or another data directory");
+        if (before.role() == Role.VOTER && next.role() == Role.LEFT)
+            return Optional.of(before.node() + " is still a voter: it must stop voting before it can leave");
+        return Optional.empty();
+    }
+
+    /// Why the nodes that are gone in `next` may not leave yet, by how each of the shards stands.
+    public static Optional<String> stillNeeded(NodeList before, NodeList next, List<ReplicationView> shards) {
+        return shards.stream()
+                .flatMap(shard ->
+                        stillVoting(next, shard.shard(), shard.voters())
+                                .or(() -> withoutLeader(before, next, shard))
+                                .stream())
+                .findFirst();
+    }
+
+    /// Why a node may not leave yet: it is one of the shard's voters.
+    static Optional<String> stillVoting(NodeList next, String shard, VotersView voters) {
+        return next.gone().stream()
+                .filter(node -> voters.now().contains(node) || voters.next().contains(node))
+                .findFirst()
+                .map(node ->
+                        node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again");
+    }
+
+    /// Why nobody may leave now: a shard without a leader may be amid a change of its voters that is not safe yet,
+    /// and need a node that its safe voters do not name.
+    static Optional<String> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
+        var present = before.present().stream().map(Listed::node).toList();
+        boolean isAnyLeaving = next.present().stream()
+                        .map(Listed::node)
+                        .filter(present::contains)
+                        .count()
+                < present.size();
+        return isAnyLeaving && shard.leader().isEmpty()
+                ? Optional.of(shard.shard()
+                        + " has no leader, and may need every node to elect one: wait for a leader, and try again")
+                : Optional.empty();
+    }
+
+    /// Why an operator's change should wait for nodes that are `down`: it could not end without them, or a shard
+    /// would stand fewer failures than it does now while one of them votes. `before` names its nodes.
+    public static Optional<String> needsDown(NodeList before, NodeList next, List<String> shards, Set<NodeId> down) {
+        for (int shard = 0; shard < shards.size(); shard++) {
+            var was = before.votersOf(shard);
+            var wanted = next.votersOf(shard);
+            boolean isWeaker = spare(wanted, down) < spare(was, down);
+            for (var node : wanted)
+                if (down.contains(node) && (isWeaker || !was.contains(node)))
+                    return Optional.of(node + " is down, and " + shards.get(shard) + " would depend on it: start it"
+                            + " first, or remove or replace it");
+        }
+        return Optional.empty();
+    }
+
+    /// Live voters beyond the majority.
+    private static long spare(Set<NodeId> voters, Set<NodeId> down) {
+        return voters.stream().filter(node -> !down.contains(node)).count() - (voters.size() / 2 + 1);
+    }
+
+    private static Optional<String> size(NodeList next) {
+        if (next.nodes().size() > NodeConfig.MAX_MEMBERS)
+            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS
+                    + " nodes over its lifetime, and this one has reached"
+                    + " that limit: replace a node under its existing name");
+        int names = next.present().stream()
+                .mapToInt(listed -> listed.node().name().length())
+                .sum();
+        if (names > MAX_NAME_CHARS)
+            return Optional.of("the node names total " + names + " characters; the maximum is " + MAX_NAME_CHARS
+                    + ": choose shorter ones");
+        if (next.toString().length() > NodeList.MAX_CHARS)
+            return Optional.of("the names, addresses and racks of all nodes, including removed ones, exceed "
+                    + NodeList.MAX_CHARS + " characters: choose shorter ones");
+        var seen = new HashSet<NodeId>();
+        for (var listed : next.present())
+            if (!seen.add(listed.node())) return Optional.of("node " + listed.node() + " already exists");
+        return Optional.empty();
+    }
+
+    /// Why the messages cannot be kept where the list says.
+    static Optional<String> replicationFactor(NodeList next, int shards) {
+        int replicationFactor = next.placement().replicationFactor();
+        if (replicationFactor != 0 && (replicationFactor < 3 || replicationFactor % 2 == 0))
+            return Optional.of(replicationFactor + " replicas tolerate no more failures than "
+                    + Math.max(1, replicationFactor - 1) + ": choose 3, 5 or 7, or a replica on every node");
+        return next.isPlaced(shards)
+                ? Optional.empty()
+                : Optional.of("the list does not assign replicas for each of the " + shards + " broker names");
+    }
+
+    private static Optional<String> voters(NodeList next) {
+        int count = next.with(Role.VOTER).size();
+        if (count > VotingConfiguration.MAX_VOTERS && next.placement().replicationFactor() == 0)
+            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS
+                    + " nodes, not every node can hold every replica: first set the"
+                    + " replication factor, for example with 'trijet node copies 3'");
+        if (count == 0) return Optional.of("at least one node must vote");
+        if (count == 2)
+            return Optional.of("two voters tolerate no failure, like a single one,"
+                    + " and each message would wait for both: choose one, or at least three");
+        return Optional.empty();
+    }
+}

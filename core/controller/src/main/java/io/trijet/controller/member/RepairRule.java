@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.config.NodeList;
+import io.trijet.cluster.config.NodeList.Role;
+import io.trijet.environment.NodeId;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/// Decides when the replicas of a node that is down are rebuilt on other nodes. Pure.
+///
+/// Only one node is repaired at a time: if a second one is also down, the network is the likelier cause, and copying
+/// would load what is left of it. A repair also needs a node that does not have the replicas yet.
+final class RepairRule {
+    private RepairRule() {}
+
+    /// The next list of nodes; empty if they may stay as they are. `silentNanos`: for how long a node has been away, 0
+    /// for one that is there. A node whose return is not `isAllowed` stays away, and holds up no other's repair.
+    static Optional<NodeList> next(
+            NodeList list, ToLongFunction<NodeId> silentNanos, long afterNanos, Predicate<NodeList> isAllowed) {
+        return list.with(Role.AWAY).stream()
+                .filter(node -> silentNanos.applyAsLong(node) == 0)
+                .map(node -> list.with(node, Role.VOTER))
+                .filter(isAllowed)
+                .findFirst()
+                .or(() -> repaired(list, silentNanos, afterNanos));
+    }
+
+    /// The next list if a node `isLost` by an operator's word: that needs no wait, and several may be.
+    static Optional<NodeList> withoutLost(NodeList list, Predicate<NodeId> isLost) {
+        var voters = list.with(Role.VOTER);
+        int copies = list.placement().replicationFactor();
+        if (copies == 0 || voters.size() <= copies) return Optional.empty();
+        return voters.stream().filter(isLost).findFirst().map(node -> list.with(node, Role.AWAY));
+    }
+
+    private static Optional<NodeList> repaired(NodeList list, ToLongFunction<NodeId> silentNanos, long afterNanos) {
+        var voters = list.with(Role.VOTER);
+        var silent = voters.stream()
+                .filter(node -> silentNanos.applyAsLong(node) > 0)
+                .toList();
+        int copies = list.placement().replicationFactor();
+        boolean isRepairable = copies > 0 && voters.size() > copies && silent.size() == 1;
+        return isRepairable && silentNanos.applyAsLong(silent.getFirst()) >= afterNanos
+                ? Optional.of(list.with(silent.getFirst(), Role.AWAY))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.member;
+
+import io.trijet.cluster.config.NodeList;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.site.NodeSite;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Copies the zones from the nodes' configurations into the node list as their racks, so that replicas are spread
+/// across zones. Owned by the first shard's lane; its leader decides.
+///
+/// A cluster whose nodes never changed has no list and needs none: every node replicates every shard.
+public final class ZoneListing implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(ZoneListing.class);
+    private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private final ShardContext context;
+    private final ClusterMembers members;
+    private final NodeSite site;
+    private final BooleanSupplier mayChange;
+    private boolean isAsked;
+    private long notBeforeNanos;
+
+    /// `mayChange`: this node leads, and no other change of the nodes is under way.
+    public ZoneListing(ShardContext context, ClusterMembers members, NodeSite site, BooleanSupplier mayChange) {
+        this.context = context;
+        this.members = members;
+        this.site = site;
+        this.mayChange = mayChange;
+        notBeforeNanos = context.clock().nanos();
+    }
+
+    @Override
+    public void everySecond() {
+        if (isAsked || context.clock().nanos() - notBeforeNanos < 0) return;
+        var list = context.config().nodes().list();
+        var differing = new TreeMap<NodeId, String>();
+        for (var listed : list.present()) {
+            var zone = site.configuredZoneOf(listed.node());
+            if (!zone.isEmpty()
+                    && !zone.equals(listed.rack())
+                    && NodeList.Listed.faultOfRack(zone).isEmpty()) differing.put(listed.node(), zone);
+        }
+        if (differing.isEmpty() || !mayChange.getAsBoolean()) return;
+        isAsked = true;
+        members.change(
+                new NodeList(list.number() + 1, list.nodes(), list.added(), list.placement()).withRacks(differing),
+                rejection -> {
+                    isAsked = false;
+                    if (rejection.isEmpty()) return;
+                    notBeforeNanos = context.clock().nanos() + AGAIN_NANOS;
+                    LOG.warn(
+                            "replicas are not yet spread across these zones zones={} why=\"{}\"",
+                            differing,
+                            rejection.get());
+                });
+    }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.route;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.dispatch.route.ClientAddresses;
+import io.trijet.dispatch.route.GrpcAddresses;
+import io.trijet.environment.Address;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
+import java.lang.foreign.MemorySegment;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Advertises to the other members the client addresses of this node's shards and gRPC port, and receives theirs.
+///
+/// Owned by the first shard's lane. Each connected member is sent the addresses and queried for its own until it
+/// responds; this is repeated when this node gains a shard. A member of an earlier version does not listen on this
+/// channel and never responds: after a few attempts it is assumed to have one address for all shards.
+public final class AddressExchange implements Feature {
+    /// No shard can have this name.
+    static final String CHANNEL = "client addresses";
+
+    private static final long AGAIN_NANOS = 500_000_000L;
+    private static final int MAX_REQUESTS = 10;
+    /// A member that starts, or learns that the upgrade is finished, reports its gRPC port within this time.
+    private static final long PORT_NANOS = 10_000_000_000L;
+
+    private final ShardContext context;
+    private final ClientAddresses addresses;
+    private final GrpcAddresses grpc;
+    private final FeatureLevel level;
+    private final Network network;
+    /// How often a member was asked since it was connected and has not answered.
+    private final Map<NodeId, Integer> asked = new HashMap<>();
+    private final Set<NodeId> connected = new TreeSet<>();
+
+    /// Since when a member reports no gRPC port.
+    private final Map<NodeId, Long> portlessNanos = new TreeMap<>();
+    /// The gRPC address in this node's messages.
+    private Optional<Address> advertised = Optional.empty();
+
+    public AddressExchange(ShardContext context, ClientAddresses addresses, GrpcAddresses grpc, FeatureLevel level) {
+        this.grpc = grpc;
+        this.level = level;
+        this.context = context;
+        this.addresses = addresses;
+        network = context.environment().network();
+    }
+
+    @Override
+    public void start() {
+        network.onReceive(CHANNEL, context.lane(), new Incoming());
+    }
+
+    @Override
+    public void shardAdded() {
+        addresses.report(context.config().self(), context.config().shardAddresses());
+        connected.forEach(this::askAnew);
+    }
+
+    /// The port opens after the node has started, and members of earlier versions could not read its address.
+    @Override
+    public void everySecond() {
+        forgetClosedPorts();
+        var own = grpc.own().filter(_ -> level.current() >= FeatureLevel.SESSIONS);
+        if (own.equals(advertised)) return;
+        advertised = own;
+        connected.forEach(this::askAnew);
+    }
+
+    /// Not at once: clients open new connections whenever the addresses in a route change.
+    private void forgetClosedPorts() {
+        long now = context.clock().nanos();
+        if (level.current() < FeatureLevel.SESSIONS) portlessNanos.replaceAll((_, _) -> now);
+        portlessNanos.forEach((member, since) -> {
+            if (now - since >= PORT_NANOS) grpc.forget(member);
+        });
+    }
+
+    private void askAnew(NodeId member) {
+        boolean isAsked = asked.put(member, 0) != null;
+        // The response to a request that is under way ends the repetition.
+        if (isAsked) send(member, true);
+        else ask(member);
+    }
+
+    private void ask(NodeId member) {
+        var count = asked.get(member);
+        if (count == null) return;
+        if (count == MAX_REQUESTS) {
+            asked.remove(member);
+            addresses.report(member, List.of());
+            return;
+        }
+        asked.put(member, count + 1);
+        send(member, true);
+        context.after(AGAIN_NANOS, () -> ask(member));
+    }
+
+    private void send(NodeId member, boolean isRequest) {
+        var own = context.config().shardAddresses();
+        var message = new AddressMessage(
+                isRequest, own.isEmpty() ? List.of(context.config().own().broker()) : own, advertised);
+        network.send(member, CHANNEL, message.encode(), MemorySegment.NULL);
+    }
+
+    private final class Incoming implements Network.Receiver {
+        @Override
+        public void received(NodeId from, MemorySegment message) {
+            var news = AddressMessage.decode(message);
+            if (news.isEmpty()) {
+                context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
+                return;
+            }
+            asked.remove(from);
+            addresses.report(from, news.get().addresses());
+            var port = news.get().grpc();
+            if (port.isEmpty()) portlessNanos.putIfAbsent(from, context.clock().nanos());
+            else {
+                portlessNanos.remove(from);
+                grpc.report(from, port.get());
+            }
+            if (news.get().isRequest()) send(from, false);
+        }
+
+        /// It may be another process than before, and of another version.
+        @Override
+        public void connected(NodeId member) {
+            addresses.connected(member);
+            connected.add(member);
+            askAnew(member);
+        }
+
+        @Override
+        public void lost(NodeId member) {
+            connected.remove(member);
+            addresses.lost(member);
+        }
+    }
+}

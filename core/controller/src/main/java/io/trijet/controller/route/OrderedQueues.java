@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.route;
+
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.QueueSet;
+import io.trijet.protocol.body.BrokerAddresses;
+import io.trijet.protocol.body.QueueCounts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The queues of an ordered topic, as an operator set them: `broker-a:8;broker-b:8` (RocketMQ: `orderTopicConf`).
+/// Pure.
+///
+/// Producers that receive this list use only these queues, whatever the rest of the route says
+/// (`MQClientInstance.topicRouteData2TopicPublishInfo`).
+final class OrderedQueues {
+    private OrderedQueues() {}
+
+    /// The writable queues in the order in which producers sort them, if a broker name among them has no leader.
+    /// Producers would leave that one out, and a queue selector would hash every key over fewer queues.
+    static Optional<String> whileLeaderless(List<QueueCounts> queues, List<BrokerAddresses> brokers) {
+        var writable = QueueSet.of(queues);
+        boolean areLed = brokers.stream()
+                .allMatch(broker -> broker.addresses().containsKey(0L) || writable.countOn(broker.brokerName()) == 0);
+        if (areLed) return Optional.empty();
+        var text = writable.ranges().stream()
+                .sorted(Comparator.comparing(QueueSet.Range::broker))
+                .map(range -> range.broker() + ":" + range.count())
+                .collect(Collectors.joining(";"));
+        return Optional.of(text).filter(conf -> fits(conf, queues));
+    }
+
+    /// Whether each of them can be written to: a topic may have changed since they were set.
+    static boolean fits(String text, List<QueueCounts> queues) {
+        for (var part : text.split(";", -1)) {
+            int colon = part.indexOf(':');
+            if (colon < 0 || !part.substring(colon + 1).matches("[0-9]{1,6}")) return false;
+            var broker = part.substring(0, colon);
+            int count = Integer.parseInt(part.substring(colon + 1));
+            boolean isThere = queues.stream()
+                    .anyMatch(one -> one.brokerName().equals(broker)
+                            && Permission.isWritable(one.permission())
+                            && count > 0
+                            && count <= one.writeQueues());
+            if (!isThere) return false;
+        }
+        return true;
+    }
+}

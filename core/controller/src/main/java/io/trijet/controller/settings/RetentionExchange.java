@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.settings;
+
+import io.trijet.shard.state.StateChange;
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.retention.ClusterRetention;
+import io.trijet.cluster.retention.NodeReport;
+import io.trijet.controller.log.ClusterLog;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.detector.FailureDetector;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.feature.Feature;
+import java.lang.foreign.MemorySegment;
+import java.util.Map;
+
+/// Sends this node's retention settings and disk state to every other node once a second, and receives theirs. The
+/// leader of the first shard records the settings in its log. Owned by the first shard's lane.
+public final class RetentionExchange implements Feature {
+    /// No shard can have this name.
+    private static final String CHANNEL = "cluster retention";
+
+    private final ShardContext context;
+    private final ClusterLog log;
+    private final FailureDetector detector;
+    private final ClusterRetention retention;
+    private final Network network;
+
+    public RetentionExchange(
+            ShardContext context, ClusterLog log, FailureDetector detector, ClusterRetention retention) {
+        this.context = context;
+        this.log = log;
+        this.detector = detector;
+        this.retention = retention;
+        network = context.environment().network();
+    }
+
+    @Override
+    public void start() {
+        network.onReceive(CHANNEL, context.lane(), this::received);
+    }
+
+    @Override
+    public void everySecond() {
+        retention.observe(detector.all().entrySet().stream()
+                .filter(member -> member.getValue().state() == MemberHealth.State.DOWN)
+                .map(Map.Entry::getKey)
+                .toList());
+        send();
+        record();
+    }
+
+    private void send() {
+        var config = context.config();
+        var report = retention.ownReport().encode();
+        for (var member : config.members()) {
+            var node = member.node();
+            if (node.equals(config.self())) continue;
+            if (isUpgraded() || log.replication().knows(node, FeatureLevel.OWNERSHIP))
+                network.send(node, CHANNEL, report, MemorySegment.NULL);
+        }
+    }
+
+    /// A node alone has nobody to agree with.
+    private void record() {
+        if (!isUpgraded() || !log.leadership().isHere()) return;
+        var table = log.machine().state().catalog().settings();
+        if (context.config().members().size() == 1
+                && table.of(ClusterRetention.FILES_SCOPE).isEmpty()) return;
+        retention.unrecorded(table).map(files -> new StateChange.SettingsChanged(table.version() + 1, ClusterRetention.FILES_SCOPE, files.set(), files.removed())).ifPresent(change -> log.machine().propose(change, AppendListener.NOBODY));
+    }
+
+    private boolean isUpgraded() {
+        return log.level().current() >= FeatureLevel.OWNERSHIP;
+    }
+
+    private void received(NodeId from, MemorySegment message) {
+        NodeReport.decode(message)
+                .ifPresentOrElse(
+                        report -> retention.received(from, report),
+                        () -> context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1));
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.topic;
+
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.NameRules;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.TopicConfig;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Checks the settings of a topic that an operator creates. Pure.
+public final class TopicRules {
+    private TopicRules() {}
+
+    /// What is wrong with a topic; empty if nothing is.
+    public static Optional<String> fault(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
+        var nameFault = NameRules.topicFault(topic.name(), limits);
+        if (nameFault.isPresent()) return nameFault;
+        if (isSystem) return Optional.of("topic " + topic.name() + " is a system topic");
+        if (!Permission.isValid(topic.permission())) {
+            return Optional.of("permission " + topic.permission() + " of topic " + topic.name()
+                    + " is not a sum of 4 (read), 2 (write) and 1 (inherit)");
+        }
+        var queueFault = queueFault("read", topic.readQueues(), maxQueues);
+        return queueFault.isPresent() ? queueFault : queueFault("write", topic.writeQueues(), maxQueues);
+    }
+
+    private static Optional<String> queueFault(String what, int count, int maxQueues) {
+        if (count >= 1 && count <= maxQueues) return Optional.empty();
+        return Optional.of("a topic must have 1 to " + maxQueues + " queues to " + what + ", was " + count);
+    }
+
+    /// The attributes that a topic brings to another broker name: those on the first one that has it.
+    public static SortedMap<String, String> inheritedAttributes(SortedMap<String, TopicConfig> onEach) {
+        return onEach.isEmpty()
+                ? Collections.emptySortedMap()
+                : onEach.firstEntry().getValue().attributes();
+    }
+
+    /// A change of attributes written `+name=value,-name`, by names with their signs; empty if it is not written so.
+    static Optional<SortedMap<String, String>> change(String text) {
+        var change = new TreeMap<String, String>();
+        for (var written : text.split(",", -1)) {
+            var part = written.strip();
+            if (part.isEmpty()) continue;
+            int equals = part.indexOf('=');
+            if (part.charAt(0) == '+' && equals > 1) {
+                change.put(part.substring(0, equals), part.substring(equals + 1));
+            } else if (part.charAt(0) == '-' && part.length() > 1 && equals < 0) {
+                change.put(part, "");
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(change);
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.body.QueueCounts;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OrderedQueuesTest {
+    private static final List<QueueCounts> QUEUES = List.of(
+            new QueueCounts("broker-a", 8, 4, 6, 0),
+            new QueueCounts("broker-b", 4, 4, 6, 0),
+            new QueueCounts("broker-c", 4, 4, 4, 0));
+
+    @ParameterizedTest
+    @CsvSource({
+        "broker-a:4;broker-b:4, true",
+        "broker-b:2, true",
+        "broker-a:5;broker-b:4, false",
+        "broker-a:0, false",
+        "broker-c:4, false",
+        "broker-d:4, false",
+        "broker-a:4;, false",
+        "broker-a, false",
+        "broker-a:x, false",
+        "broker-a:-1, false",
+        "broker-a:99999999999, false",
+        "'', false"
+    })
+    void queues_are_named_to_producers_while_each_can_be_written_to(String text, boolean fits) {
+        assertThat(OrderedQueues.fits(text, QUEUES)).isEqualTo(fits);
+    }
+}

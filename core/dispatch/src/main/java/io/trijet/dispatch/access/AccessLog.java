@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.access;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.Clock;
+import io.trijet.protocol.Command;
+import io.trijet.protocol.access.Action;
+import io.trijet.protocol.access.RequiredAccess;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.state.User;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs denied requests and, as an audit trail, changes, each with its user. Thread-safe.
+///
+/// A client can cause any number of denials, so each period logs at most `MAX_IN_A_PERIOD` of them, followed by the
+/// number suppressed. Audited actions are always logged.
+final class AccessLog {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
+    /// A name of its own, so that it can be sent to a file of its own.
+    private static final Logger AUDIT = LoggerFactory.getLogger("audit");
+
+    private static final long PERIOD_NANOS = 10_000_000_000L;
+    private static final int MAX_IN_A_PERIOD = 20;
+    /// Who needs one of these uses messages and progress; all else is administration.
+    private static final Set<Action> EVERYDAY =
+            Collections.unmodifiableSet(EnumSet.of(Action.PUB, Action.SUB, Action.GET, Action.LIST));
+
+    private final Clock clock;
+    private final AtomicLong periodEndNanos;
+    private final AtomicLong inPeriod = new AtomicLong();
+
+    AccessLog(Clock clock) {
+        this.clock = clock;
+        periodEndNanos = new AtomicLong(clock.nanos());
+    }
+
+    void denied(@Nullable String user, int code, Address remote, String why, boolean isServed) {
+        if (!mayWrite()) return;
+        LOG.warn(
+                "{} user={} request={} remote={} reason=\"{}\"",
+                isServed ? "served although denied" : "denied",
+                Objects.requireNonNullElse(user, "-"),
+                Command.of(code).map(Command::name).orElse(Integer.toString(code)),
+                remote,
+                why);
+    }
+
+    /// Over HTTP or gRPC.
+    void denied(String user, String what, String host, String why) {
+        if (mayWrite()) LOG.warn("denied user={} request=\"{}\" remote={} reason=\"{}\"", user, what, host, why);
+    }
+
+    private boolean mayWrite() {
+        long now = clock.nanos();
+        long end = periodEndNanos.get();
+        if (now - end >= 0 && periodEndNanos.compareAndSet(end, now + PERIOD_NANOS)) {
+            long leftOut = inPeriod.getAndSet(0) - MAX_IN_A_PERIOD;
+            if (leftOut > 0) LOG.warn("denials omitted from this log={}", leftOut);
+        }
+        return inPeriod.getAndIncrement() < MAX_IN_A_PERIOD;
+    }
+
+    void admitted(User user, ArrivedRequest request, List<RequiredAccess> needed) {
+        if (needed.stream().noneMatch(AccessLog::isAdministration)) return;
+        AUDIT.info("user={} request={} on={} remote={}", user.name(), request.command(), needed, request.remote());
+    }
+
+    /// Over HTTP.
+    void admitted(String user, String what, String host) {
+        AUDIT.info("user={} request=\"{}\" remote={}", user, what, host);
+    }
+
+    /// Logged regardless of the settings: someone with access to the machine has acted as the super user.
+    static void recovered(String user) {
+        LOG.warn("super user set by a file in the data directory name={}", user);
+        AUDIT.info("user={} request=\"super user set by a file in the data directory\" remote=-", user);
+    }
+
+    private static boolean isAdministration(RequiredAccess needed) {
+        return switch (needed) {
+            case RequiredAccess.ToResource(var _, var anyOf) -> Collections.disjoint(anyOf, EVERYDAY);
+            case RequiredAccess.ToUser _, RequiredAccess.ToSettings _ -> true;
+        };
+    }
+}

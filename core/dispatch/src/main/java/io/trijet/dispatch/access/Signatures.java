@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.access;
+
+import io.trijet.cluster.config.UserSecrets;
+import io.trijet.protocol.RequestSignature;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.Principal;
+import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.state.AccessTable;
+import io.trijet.shard.state.User;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/// The decrypted secrets of the users that have sent requests, ready for verifying signatures. Thread-safe.
+///
+/// During a rotation a user has two secrets, and both are valid.
+final class Signatures {
+    /// Without a signature the secret was sealed with another key, or there is none.
+    private record Opened(User user, Optional<RequestSignature> newest, Optional<RequestSignature> former) {}
+
+    private final UserSecrets secrets;
+    private final RotatedSecrets uses;
+    private final ConcurrentHashMap<String, Opened> byName = new ConcurrentHashMap<>();
+
+    Signatures(UserSecrets secrets, RotatedSecrets uses) {
+        this.secrets = secrets;
+        this.uses = uses;
+    }
+
+    /// False if the user's secret was sealed with another key.
+    boolean canOpen(User user) {
+        return opened(user).newest.isPresent();
+    }
+
+    /// That of the user's signatures which is right; empty if none is.
+    Optional<RequestSignature> find(User user, Predicate<RequestSignature> isRight) {
+        var opened = opened(user);
+        var newest = opened.newest.filter(isRight);
+        var found = newest.isPresent() ? newest : opened.former.filter(isRight);
+        if (found.isPresent()) uses.used(user, newest.isEmpty());
+        return found;
+    }
+
+    /// Which of the user's secrets signed the request, if any.
+    Signer signer(User user, ArrivedRequest request) {
+        var proof = request.principal().flatMap(Principal::proof);
+        Predicate<RequestSignature> isRight =
+                key -> proof.isPresent() ? key.isOn(proof.get()) : key.isOn(RequestFrames.write(request));
+        var opened = opened(user);
+        if (opened.newest.filter(isRight).isPresent()) return Signer.of(user, user.sealedSecret());
+        return opened.former
+                .filter(isRight)
+                .map(_ -> Signer.of(user, user.rotation().orElseThrow().formerSealed()))
+                .orElse(Signer.NOBODY);
+    }
+
+    /// Whether this is a secret of the user. Takes the same time wherever it differs.
+    boolean isSecretOf(User user, String given) {
+        boolean isNewest = isSame(user, user.sealedSecret(), given);
+        boolean isFormer = user.rotation()
+                .filter(rotation -> isSame(user, rotation.formerSealed(), given))
+                .isPresent();
+        if (isNewest || isFormer) uses.used(user, !isNewest);
+        return isNewest || isFormer;
+    }
+
+    private boolean isSame(User user, String sealed, String given) {
+        var secret = secrets.open(user.name(), sealed);
+        return secret.isPresent()
+                && MessageDigest.isEqual(
+                        secret.get().getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Opened opened(User user) {
+        var known = byName.get(user.name());
+        if (known != null && known.user.equals(user)) return known;
+        var opened = new Opened(
+                user,
+                signature(user, user.sealedSecret()),
+                user.rotation().flatMap(rotation -> signature(user, rotation.formerSealed())));
+        byName.put(user.name(), opened);
+        return opened;
+    }
+
+    private Optional<RequestSignature> signature(User user, String sealed) {
+        return secrets.open(user.name(), sealed).map(RequestSignature::new);
+    }
+
+    /// Forgets the secrets of users that are gone.
+    void retain(AccessTable table) {
+        byName.values().removeIf(opened -> table.user(opened.user.name()) == null);
+    }
+}

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.client;
+
+import io.trijet.cluster.config.BrokerLimits;
+import io.trijet.cluster.config.Limit;
+import io.trijet.environment.Connection;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.storage.PersistentMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The clients connected to this node, with their producer and consumer groups (RocketMQ: `ProducerManager`,
+/// `ConsumerManager`).
+///
+/// Owned by the shard's lane. A registration lives as long as its connection, and at most `expiry` after its latest
+/// heartbeat. Two connections of one client are two registrations with one name. Mutating methods return the consumer
+/// groups whose members or subscriptions changed, whose members must be notified.
+public final class ClientRegistry {
+    /// Tags of one subscription.
+    static final int MAX_TAGS = 1024;
+
+    /// Limits for registered clients, and the time after which one expires without another heartbeat.
+    public record Limits(int clients, int groupsPerClient, int subscriptionsPerGroup, long bytes, long expiryNanos) {
+        public Limits {
+            if (clients < 1 || groupsPerClient < 1 || subscriptionsPerGroup < 1 || bytes < 1 || expiryNanos < 1) {
+                throw new IllegalArgumentException("client limits must be positive");
+            }
+        }
+
+        public static Limits of(BrokerLimits limits) {
+            return new Limits(
+                    limits.count(Limit.MAX_CLIENTS),
+                    limits.count(Limit.MAX_GROUPS_PER_CLIENT),
+                    limits.count(Limit.MAX_SUBSCRIPTIONS_PER_GROUP),
+                    limits.get(Limit.MAX_REGISTERED_BYTES),
+                    limits.get(Limit.CLIENT_EXPIRY));
+        }
+    }
+
+    /// Result of a heartbeat.
+    public sealed interface Registration {
+        /// Consumer groups that changed. `complete` is false if the client left out subscriptions that are not
+        /// known.
+        record Registered(SortedSet<String> changed, boolean complete) implements Registration {}
+
+        record TooMany(String why) implements Registration {}
+    }
+
+    /// A client as it was registered over one connection, and when its latest heartbeat came. Numbered as they came.
+    public record Entry(long number, Client client, long lastHeardNanos) {
+        Entry with(Client newClient) {
+            return new Entry(number, newClient, lastHeardNanos);
+        }
+    }
+
+    private final Supplier<Limits> limits;
+    private final RegistrationMemory memory;
+    private final Map<Connection, Entry> entries = new LinkedHashMap<>();
+    /// The same entries, as a snapshot for later readers.
+    private PersistentMap<Long, Entry> registered = PersistentMap.empty();
+    private long count;
+    private final TreeMap<String, Set<Connection>> consumers = new TreeMap<>();
+    private final TreeMap<String, Set<Connection>> producers = new TreeMap<>();
+    /// Subscriptions of each group's members by topic: built at the first pull, dropped when the group
+    /// changes.
+    private final Map<String, SortedMap<String, Subscription>> wanted = new HashMap<>();
+
+    private BiConsumer<Connection, @Nullable Client> listener = (_, _) -> {};
+    /// About what all of them take.
+    private long bytes;
+
+    public ClientRegistry(Supplier<Limits> limits, RegistrationMemory memory) {
+        this.memory = memory;
+        this.limits = limits;
+    }
+
+    /// Sets the single listener for changed registrations; it receives null for a removed one.
+    public void onChange(BiConsumer<Connection, @Nullable Client> newListener) {
+        listener = newListener;
+    }
+
+    /// Takes a heartbeat. With `withoutSubscriptions` the client says no more than that they are as before
+    /// (RocketMQ: heartbeat V2).
+    public Registration heartbeat(Connection connection, Client said, boolean withoutSubscriptions, long nowNanos) {
+        var excess = excess(connection, said);
+        if (excess != null) return new Registration.TooMany(excess);
+        var before = client(connection);
+        var client = withoutSubscriptions ? withKnownMemberships(before, said) : said;
+        long grown = bytes + roughBytes(client) - roughBytes(before);
+        if (grown > limits.get().bytes && grown > bytes)
+            return new Registration.TooMany(
+                    "registered clients would take " + grown + " bytes, max-registered-bytes is " + limits.get().bytes);
+        var rejection = memory.rejection(before, client);
+        if (rejection.isPresent()) return new Registration.TooMany(rejection.get());
+        client = memory.retain(client);
+        var changed = replace(connection, before, client);
+        var known = entries.get(connection);
+        put(connection, new Entry(known == null ? count++ : known.number, client, nowNanos));
+        return new Registration.Registered(
+                changed, client.memberships().size() == said.memberships().size());
+    }
+
+    /// The connection has ended: removes its registration.
+    public SortedSet<String> closed(Connection connection) {
+        var entry = entries.remove(connection);
+        if (entry == null) return Collections.emptySortedSet();
+        registered = registered.without(entry.number);
+        return replace(connection, entry.client, null);
+    }
+
+    private void put(Connection connection, Entry entry) {
+        entries.put(connection, entry);
+        registered = registered.with(entry.number, entry);
+    }
+
+    /// A client leaves these groups.
+    public SortedSet<String> unregister(
+            Connection connection, String clientId, @Nullable String producerGroup, @Nullable String consumerGroup) {
+        var entry = entries.get(connection);
+        if (entry == null || !entry.client.id().equals(clientId)) return Collections.emptySortedSet();
+        var client = entry.client;
+        if (producerGroup != null) client = client.withoutProducerGroup(producerGroup);
+        if (consumerGroup != null) client = client.withoutMembership(consumerGroup);
+        if (client.isIdle()) return closed(connection);
+        client = memory.retain(client);
+        put(connection, entry.with(client));
+        return replace(connection, entry.client, client);
+    }
+
+    /// Removes clients without a recent heartbeat.
+    public SortedSet<String> expire(long nowNanos) {
+        var silent = new ArrayList<Connection>();
+        entries.forEach((connection, entry) -> {
+            if (nowNanos - entry.lastHeardNanos >= limits.get().expiryNanos) silent.add(connection);
+        });
+        var changed = new TreeSet<String>();
+        for (var connection : silent) changed.addAll(closed(connection));
+        return changed;
+    }
+
+    /// How long it is until the next client expires, unless it sends a heartbeat.
+    public long untilExpiryNanos(long nowNanos) {
+        long silent = entries.values().stream()
+                .mapToLong(entry -> nowNanos - entry.lastHeardNanos)
+                .max()
+                .orElse(0);
+        return limits.get().expiryNanos - silent;
+    }
+
+    /// The connections of a consumer group, in the order they came.
+    public List<Connection> consumersOf(String group) {
+        return List.copyOf(consumers.getOrDefault(group, Set.of()));
+    }
+
+    /// The connections of a producer group, in the order they came.
+    public List<Connection> producersOf(String group) {
+        return List.copyOf(producers.getOrDefault(group, Set.of()));
+    }
+
+    /// Producer groups that have a member here.
+    public SortedSet<String> producerGroups() {
+        return Collections.unmodifiableSortedSet(producers.navigableKeySet());
+    }
+
+    /// A snapshot of all registered clients, in registration order. Immutable and thread-safe; not a copy.
+    public Collection<Entry> registered() {
+        return registered.values();
+    }
+
+    /// Every connection that has registered, in the order they came.
+    public Set<Connection> connections() {
+        return Collections.unmodifiableSet(entries.keySet());
+    }
+
+    /// The connections of the clients with this id, in the order they came. Looks through all.
+    public List<Connection> connectionsOf(String clientId) {
+        return entries.entrySet().stream()
+                .filter(entry -> entry.getValue().client.id().equals(clientId))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public @Nullable Client client(Connection connection) {
+        var entry = entries.get(connection);
+        return entry == null ? null : entry.client;
+    }
+
+    /// How long ago the client's latest heartbeat came.
+    public long silentNanos(Connection connection, long nowNanos) {
+        var entry = entries.get(connection);
+        return entry == null ? Long.MAX_VALUE : nowNanos - entry.lastHeardNanos;
+    }
+
+    /// The place in the group of the member that came first, if there is one.
+    public @Nullable ConsumerRegistration firstMembership(String group) {
+        for (var connection : consumers.getOrDefault(group, Set.of())) return membership(connection, group);
+        return null;
+    }
+
+    /// What the group's members want, by topic. Where they differ, the newest subscription counts.
+    public SortedMap<String, Subscription> subscriptions(String group) {
+        var connections = consumers.get(group);
+        if (connections == null) return Collections.emptySortedMap();
+        return wanted.computeIfAbsent(group, _ -> merged(group, connections));
+    }
+
+    private SortedMap<String, Subscription> merged(String group, Set<Connection> connections) {
+        var byTopic = new TreeMap<String, Subscription>();
+        for (var connection : connections) {
+            for (var subscription : membership(connection, group).subscriptions()) {
+                byTopic.merge(
+                        subscription.topic(),
+                        subscription,
+                        (one, other) -> other.version() > one.version() ? other : one);
+            }
+        }
+        return byTopic;
+    }
+
+    private ConsumerRegistration membership(Connection connection, String group) {
+        var client = client(connection);
+        var membership = client == null ? null : client.memberships().get(group);
+        if (membership == null)
+            throw new AssertionError(connection.remote() + " is linked to " + group + " without a membership");
+        return membership;
+    }
+
+    private @Nullable String excess(Connection connection, Client client) {
+        if (!entries.containsKey(connection) && entries.size() >= limits.get().clients) {
+            return "this node has reached max-clients = " + limits.get().clients + " registered clients";
+        }
+        int groups = client.memberships().size() + client.producerGroups().size();
+        if (groups > limits.get().groupsPerClient) {
+            return groups + " groups in one heartbeat, max-groups-per-client is " + limits.get().groupsPerClient;
+        }
+        for (var membership : client.memberships().values()) {
+            int subscriptions = membership.subscriptions().size();
+            if (subscriptions > limits.get().subscriptionsPerGroup) {
+                return subscriptions + " subscriptions in group " + membership.group()
+                        + ", max-subscriptions-per-group is " + limits.get().subscriptionsPerGroup;
+            }
+            for (var subscription : membership.subscriptions()) {
+                int tags = Math.max(
+                        subscription.tags().size(), subscription.tagHashes().size());
+                if (tags > MAX_TAGS) {
+                    return tags + " tags in one subscription of group " + membership.group() + ", the maximum is "
+                            + MAX_TAGS;
+                }
+            }
+        }
+        return null;
+    }
+
+    /// The client with the places it had; those it never had are left out, and it will be asked to say them.
+    private static Client withKnownMemberships(@Nullable Client before, Client said) {
+        var known = new TreeMap<String, ConsumerRegistration>();
+        if (before != null) {
+            before.memberships().forEach((group, membership) -> {
+                if (said.memberships().containsKey(group)) known.put(group, membership);
+            });
+        }
+        return said.withMemberships(known);
+    }
+
+    /// Moves the connection in the indexes; where it stays, it keeps its place. Says which consumer groups
+    /// changed.
+    private SortedSet<String> replace(Connection connection, @Nullable Client before, @Nullable Client after) {
+        var old = memberships(before);
+        var now = memberships(after);
+        replace(consumers, connection, old.keySet(), now.keySet());
+        replace(
+                producers,
+                connection,
+                before == null ? Set.of() : before.producerGroups(),
+                after == null ? Set.of() : after.producerGroups());
+        var changed = new TreeSet<>(old.keySet());
+        changed.addAll(now.keySet());
+        changed.removeIf(group -> {
+            var membership = old.get(group);
+            return membership != null && membership.equals(now.get(group));
+        });
+        changed.forEach(wanted::remove);
+        bytes += roughBytes(after) - roughBytes(before);
+        memory.release(before);
+        boolean isGone = after == null || after.isIdle();
+        if (!Objects.equals(before, after)) listener.accept(connection, isGone ? null : after);
+        return changed;
+    }
+
+    private static long roughBytes(@Nullable Client client) {
+        return client == null ? 0 : client.roughBytes();
+    }
+
+    private static SortedMap<String, ConsumerRegistration> memberships(@Nullable Client client) {
+        return client == null ? Collections.emptySortedMap() : client.memberships();
+    }
+
+    private static void replace(
+            Map<String, Set<Connection>> index, Connection connection, Set<String> before, Set<String> after) {
+        for (var group : after) {
+            index.computeIfAbsent(group, _ -> new LinkedHashSet<>()).add(connection);
+        }
+        for (var group : before) {
+            if (after.contains(group)) continue;
+            var connections = index.getOrDefault(group, Set.of());
+            assert connections.contains(connection) : connection.remote() + " is not linked to " + group;
+            connections.remove(connection);
+            if (connections.isEmpty()) index.remove(group);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.client;
+
+import io.trijet.environment.Connection;
+import io.trijet.protocol.body.ConsumerRegistration;
+import io.trijet.protocol.body.Subscription;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// All clients registered in the cluster: here, and on other nodes as far as they reported them. A client that
+/// is connected to several nodes counts once, as registered here.
+///
+/// Owned by the first shard's lane.
+public final class ClusterClients {
+    private final ClientRegistry registry;
+    private final RemoteClients far;
+
+    public ClusterClients(ClientRegistry registry, RemoteClients far) {
+        this.registry = registry;
+        this.far = far;
+    }
+
+    /// Names of the consumer group's members.
+    public SortedSet<String> idsOf(String group) {
+        var ids = new TreeSet<String>();
+        for (var client : consumersOf(group)) ids.add(client.id());
+        return ids;
+    }
+
+    /// The members of a consumer group.
+    public Collection<Client> consumersOf(String group) {
+        var byId = new LinkedHashMap<String, Client>();
+        for (var connection : registry.consumersOf(group)) add(byId, registry.client(connection));
+        for (var client : far.consumersOf(group)) add(byId, client);
+        return byId.values();
+    }
+
+    /// The same once for each of their connections.
+    public List<Client> connectionsOf(String group) {
+        var here = registry.consumersOf(group).stream().map(registry::client).filter(Objects::nonNull);
+        return Stream.concat(here, far.consumersOf(group).stream()).toList();
+    }
+
+    /// The members of a producer group.
+    public Collection<Client> producersOf(String group) {
+        var byId = new LinkedHashMap<String, Client>();
+        for (var connection : registry.producersOf(group)) add(byId, registry.client(connection));
+        for (var client : far.producersOf(group)) add(byId, client);
+        return byId.values();
+    }
+
+    /// The producer groups that have a member.
+    public Set<String> producerGroups() {
+        var groups = new TreeSet<>(registry.producerGroups());
+        groups.addAll(far.producerGroups());
+        return groups;
+    }
+
+    /// Every registration of a producer group's members, those of this node first.
+    public Stream<ClientLocation> locateProducers(String group) {
+        return Stream.concat(local(registry.producersOf(group)), far.locateProducers(group));
+    }
+
+    /// The same for a consumer group.
+    public Stream<ClientLocation> locateConsumers(String group) {
+        return Stream.concat(local(registry.consumersOf(group)), far.locateConsumers(group));
+    }
+
+    /// The same for the clients with this id.
+    public Stream<ClientLocation> locate(String clientId) {
+        return Stream.concat(local(registry.connectionsOf(clientId)), far.locate(clientId));
+    }
+
+    private Stream<ClientLocation> local(List<Connection> connections) {
+        return connections.stream()
+                .map(each -> new ClientLocation.Local(Objects.requireNonNull(registry.client(each)), each));
+    }
+
+    /// The place in the group of one of its members, the same for all if they agree.
+    @Nullable
+    public ConsumerRegistration firstMembership(String group) {
+        var here = registry.firstMembership(group);
+        if (here != null) return here;
+        for (var client : far.consumersOf(group)) return client.memberships().get(group);
+        return null;
+    }
+
+    /// What the group's members want, by topic. Where they differ, the newest subscription counts.
+    public SortedMap<String, Subscription> subscriptions(String group) {
+        var byTopic = new TreeMap<>(registry.subscriptions(group));
+        for (var client : far.consumersOf(group)) {
+            var membership = client.memberships().get(group);
+            var wanted = membership == null ? List.<Subscription>of() : membership.subscriptions();
+            for (var subscription : wanted) byTopic.merge(subscription.topic(), subscription, ClusterClients::newer);
+        }
+        return byTopic;
+    }
+
+    private static Subscription newer(Subscription one, Subscription other) {
+        return other.version() > one.version() ? other : one;
+    }
+
+    private static void add(Map<String, Client> byId, @Nullable Client client) {
+        if (client != null) byId.putIfAbsent(client.id(), client);
+    }
+}

@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.forward;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Meter;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.Limits;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.PendingRequestLimit;
+import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.request.RequestRoom;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Forwards requests to the leader on another node, with at most one hop. Those that other nodes forward go to
+/// `ServedRequests`.
+///
+/// Owned by the lane `forward`; `forward` may be called from any thread. A request that may have been executed is never
+/// resent unless it is repeatable: if its response times out, or the leader's node is lost or hangs, the client's
+/// connection is closed and the client decides. If the leader's node is not connected, or returns the request
+/// unexecuted, the request goes back to its shard, which forwards it to the next leader or lets it wait for one.
+public final class Forwarder {
+    private static final String CHANNEL = NodeConfig.FORWARD_CHANNEL;
+
+    private static final long LOOK_NANOS = 10_000_000L;
+    private static final long QUIET_NANOS = 1_000_000_000L;
+    /// A live former leader answers in a fraction of this time, or says that it cannot; one that hangs never
+    /// will.
+    private static final long FORMER_LEADER_NANOS = 200_000_000L;
+
+    /// A request that uses `bytes` of the limits until it ends. With `isForLeader` it may go to the next leader;
+    /// otherwise only this node can serve it.
+    private record Handed(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader, long bytes) {}
+
+    /// A request that waits for its answer, until `endNanos` at most.
+    private record Waiting(Handed handed, long endNanos, Lane.Timer timer) {
+        boolean isAskedOf(NodeId member) {
+            return handed.leader.equals(member);
+        }
+    }
+
+    private final Network network;
+    private final Clock clock;
+    private final Meter meter;
+    private final Lane lane;
+    private final RequestRoom room;
+    private final long budgetNanos;
+    private final long boot;
+    private final Limits frameLimits;
+    private final Map<Long, Waiting> waiting = new HashMap<>();
+    private final Set<NodeId> connected = new HashSet<>();
+    private final ServedRequests served;
+    private final OneWayRequests oneWay;
+    private final boolean electsLeaders;
+    private volatile List<ShardEndpoint> shards = List.of();
+    private long nextId;
+    /// The last time a request was forwarded, or could have been without need.
+    private long busyNanos;
+
+    public Forwarder(NodeConfig config, Environment environment) {
+        network = environment.network();
+        clock = environment.clock();
+        meter = environment.meter();
+        lane = environment.lanes().apply(CHANNEL);
+        served = new ServedRequests(config, environment, lane);
+        var limits = config.limits();
+        var limit = new PendingRequestLimit(
+                "forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
+        room = new RequestRoom(limit, environment.memory());
+        oneWay = new OneWayRequests(limits, meter);
+        frameLimits = config.settings().protocol();
+        electsLeaders = config.electsLeaders();
+        budgetNanos = limits.get(Limit.REQUEST_BUDGET);
+        boot = environment.randomness().nextLong();
+    }
+
+    /// The shards in the order of their numbers. Before `start`, and when one was added.
+    public void open(List<? extends ShardEndpoint> entrances) {
+        shards = List.copyOf(entrances);
+    }
+
+    public OneWayRequests oneWayRequests() {
+        return oneWay;
+    }
+
+    /// Starts to receive.
+    public void start() {
+        network.onReceive(CHANNEL, lane, new Incoming());
+    }
+
+    /// Forwards a request. Its answer goes back as if it came from here; the client's connection is closed when the
+    /// request budget is over. The request's bytes are needed during the call only. Any thread.
+    public void forward(ArrivedRequest request, int shard, NodeId leader) {
+        forward(request, shard, leader, true);
+    }
+
+    /// Asks a member about its own replica of the shard. The asker's connection is closed if it does not answer. Any
+    /// thread.
+    public void ask(ArrivedRequest request, int shard, NodeId member) {
+        forward(request, shard, member, false);
+    }
+
+    private void forward(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader) {
+        var bytes = FrameCodec.encode(RequestFrames.write(request));
+
+        var own =
+                request.withBody(bytes.asSlice(bytes.byteSize() - request.body().byteSize()));
+        var rejection = room.take(own, bytes.byteSize());
+        if (rejection.isPresent()) {
+            meter.add(BrokerMetric.REQUESTS_NOT_FORWARDED, 1);
+            if (!request.isOneWay()) request.connection().close(rejection.get());
+            return;
+        }
+        var handed = new Handed(own, shard, leader, isForLeader, bytes.byteSize());
+        lane.post(() -> {
+            if (connected.contains(leader)) {
+                send(handed, bytes);
+            } else {
+                release(handed);
+                if (isForLeader) shards.get(shard).unsent(own, leader);
+                else own.connection().close("member " + leader + " is not connected");
+            }
+        });
+    }
+
+    private void send(Handed handed, MemorySegment bytes) {
+        var request = handed.request;
+        long deadlineNanos = request.arrivedNanos() + budgetNanos;
+        int leftMillis = (int) (Math.max(0, deadlineNanos - clock.nanos()) / 1_000_000);
+        long id = nextId++;
+        var head =
+                new ForwardedMessage.Request(boot, id, handed.shard, leftMillis, request.remote(), MemorySegment.NULL);
+        if (request.isOneWay()) release(handed);
+        else await(id, handed, deadlineNanos);
+        network.send(handed.leader, CHANNEL, head.head(), bytes);
+        // A console's question to a member is no client's traffic.
+        if (!handed.isForLeader) return;
+        busyNanos = clock.nanos();
+        meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
+    }
+
+    private void release(Handed handed) {
+        room.give(handed.request, handed.bytes);
+    }
+
+    private void await(long id, Handed handed, long deadlineNanos) {
+        waiting.put(id, new Waiting(handed, deadlineNanos, giveUpAt(deadlineNanos, id)));
+        meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
+    }
+
+    /// For a shutdown: runs on the lane once no forwarded or adopted request waits for an answer. That is within the
+    /// request budget, if none is forwarded meanwhile. Any thread.
+    public void whenAnswered(Runnable then) {
+        oneWay.close();
+        lane.post(() -> {
+            if (waiting.isEmpty() && oneWay.isEmpty()) then.run();
+            else lane.at(clock.nanos() + LOOK_NANOS, () -> whenAnswered(then));
+        });
+    }
+
+    /// Runs on the lane once clients use the leaders on other nodes: `isUnused`, and no request had to be
+    /// forwarded for a second. At `endNanos` at the latest. Any thread.
+    public void whenQuiet(BooleanSupplier isUnused, long endNanos, Runnable then) {
+        lane.post(() -> {
+            busyNanos = clock.nanos();
+            awaitQuiet(isUnused, endNanos, then);
+        });
+    }
+
+    private void awaitQuiet(BooleanSupplier isUnused, long endNanos, Runnable then) {
+        long now = clock.nanos();
+        if (!isUnused.getAsBoolean()) busyNanos = now;
+        if (now - busyNanos >= QUIET_NANOS || now - endNanos >= 0) then.run();
+        else lane.at(now + LOOK_NANOS, () -> awaitQuiet(isUnused, endNanos, then));
+    }
+
+    private Lane.Timer giveUpAt(long nanos, long id) {
+        return lane.at(nanos, () -> giveUp(id));
+    }
+
+    /// The shard has another leader: requests to a former one get only a little more time. Any thread.
+    public void leads(int shard, NodeId leader) {
+        lane.post(() -> {
+            long end = clock.nanos() + FORMER_LEADER_NANOS;
+            waiting.replaceAll((id, one) -> {
+                boolean isAsked = one.handed.shard != shard || !one.handed.isForLeader || one.isAskedOf(leader);
+                if (isAsked || one.endNanos - end <= 0) return one;
+                one.timer.cancel();
+                return new Waiting(one.handed, end, giveUpAt(end, id));
+            });
+        });
+    }
+
+    private @Nullable Handed take(long id) {
+        var one = waiting.remove(id);
+        if (one == null) return null;
+        one.timer.cancel();
+        release(one.handed);
+        meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
+        return one.handed;
+    }
+
+    private void giveUp(long id) {
+        var one = take(id);
+        if (one == null) return;
+        unknown(one, "the leader on " + one.leader + " did not respond in time: the outcome is unknown");
+    }
+
+    /// The request may or may not have been executed.
+    private void unknown(Handed one, String why) {
+        if (one.isForLeader) meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
+        boolean hasTime = clock.nanos() - one.request.arrivedNanos() < budgetNanos;
+        if (electsLeaders && one.isForLeader && one.request.isRepeatable() && hasTime)
+            shards.get(one.shard).unsent(one.request, one.leader);
+        else one.request.connection().close(why);
+    }
+
+    private void answered(NodeId from, ForwardedMessage.Answer answer) {
+        var one = mine(from, answer);
+        if (one != null) one.request.relay(answer.frame(), frameLimits);
+    }
+
+    private void closed(NodeId from, ForwardedMessage.Closed closed) {
+        var one = mine(from, closed);
+        if (one != null) unknown(one, "the leader on " + from + " does not know the outcome of a request");
+    }
+
+    private void givenBack(NodeId from, ForwardedMessage.GivenBack back) {
+        var one = mine(from, back);
+        if (one == null) return;
+        meter.add(BrokerMetric.FORWARDED_BACK, 1);
+        if (one.isForLeader) shards.get(one.shard).givenBack(one.request, from);
+        else one.request.connection().close("member " + from + " is not ready to serve");
+    }
+
+    /// The request for this answer, if the answer comes from the node that was asked.
+    private @Nullable Handed mine(NodeId from, ForwardedMessage envelope) {
+        var one = waiting.get(envelope.id());
+        boolean isMine = one != null && envelope.boot() == boot && one.isAskedOf(from);
+        return isMine ? take(envelope.id()) : null;
+    }
+
+    private final class Incoming implements Network.Receiver {
+        @Override
+        public void received(NodeId from, MemorySegment message) {
+            var envelope = ForwardedMessage.decode(message);
+            if (envelope.isEmpty()) {
+                meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
+                return;
+            }
+            switch (envelope.get()) {
+                case ForwardedMessage.Request request -> served.serve(from, request, shards);
+                case ForwardedMessage.Answer answer -> answered(from, answer);
+                case ForwardedMessage.Closed closed -> closed(from, closed);
+                case ForwardedMessage.GivenBack back -> givenBack(from, back);
+            }
+        }
+
+        @Override
+        public void connected(NodeId member) {
+            connected.add(member);
+            for (var shard : shards) shard.reached(member);
+        }
+
+        /// Requests to this member may have been executed although the answer was lost.
+        @Override
+        public void lost(NodeId member) {
+            connected.remove(member);
+            var lost = new ArrayList<Long>();
+            waiting.forEach((id, one) -> {
+                if (one.isAskedOf(member)) lost.add(id);
+            });
+            for (long id : lost) giveUp(id);
+            served.lost(member);
+        }
+    }
+}

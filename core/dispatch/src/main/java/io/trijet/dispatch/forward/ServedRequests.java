@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.forward;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Meter;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.MalformedFrameException;
+import io.trijet.shard.request.RequestFrames;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The requests that other nodes forward to this one. Each is served once, however often it arrives.
+///
+/// Owned by the lane of the `Forwarder`.
+final class ServedRequests {
+    private static final long SWEEP_NANOS = 500_000_000L;
+
+    /// A request whose node waits for the answer until `endNanos` at most.
+    private record Served(ForwardedConnection connection, long endNanos) {}
+
+    private final NodeConfig config;
+    private final Network network;
+    private final Clock clock;
+    private final Meter meter;
+    private final Lane lane;
+    private final RequestFrames frames;
+    private final Map<NodeId, SeenRequests> seen = new HashMap<>();
+    private final ArrayDeque<Served> served = new ArrayDeque<>();
+    private Lane.@Nullable Timer sweep;
+
+    ServedRequests(NodeConfig config, Environment environment, Lane lane) {
+        this.config = config;
+        this.lane = lane;
+        network = environment.network();
+        clock = environment.clock();
+        meter = environment.meter();
+        frames = new RequestFrames(environment);
+    }
+
+    /// `shards` are those of this node in the order of their numbers.
+    void serve(NodeId from, ForwardedMessage.Request request, List<ShardEndpoint> shards) {
+        if (!seen.computeIfAbsent(from, _ -> new SeenRequests()).isNew(request.boot(), request.id())) {
+            meter.add(BrokerMetric.FORWARDED_TWICE, 1);
+            return;
+        }
+        var connection = new ForwardedConnection(network, from, request);
+        if (request.shard() >= shards.size()) {
+            connection.close("unknown broker name number " + request.shard());
+            return;
+        }
+        try {
+            var frame = FrameCodec.decode(request.frame(), config.settings().protocol());
+            remember(new Served(connection, clock.nanos() + 1_000_000L * request.budgetMillis()));
+            frames.read(frame, connection).ifPresent(shards.get(request.shard())::handle);
+        } catch (MalformedFrameException _) {
+            meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
+            connection.close("a malformed frame was forwarded");
+        }
+    }
+
+    private void remember(Served one) {
+        served.add(one);
+        if (sweep == null) sweep = lane.at(clock.nanos() + SWEEP_NANOS, this::sweep);
+    }
+
+    /// Drops requests whose time is over: the other node no longer waits for them.
+    private void sweep() {
+        long now = clock.nanos();
+        served.removeIf(one -> {
+            boolean isOver = one.endNanos - now <= 0;
+            if (isOver) one.connection.end();
+            return isOver || one.connection.isEnded();
+        });
+        sweep = served.isEmpty() ? null : lane.at(now + SWEEP_NANOS, this::sweep);
+    }
+
+    /// Nobody waits for the answers to this member's requests any more.
+    void lost(NodeId member) {
+        for (var one : served) if (one.connection.via().equals(member)) one.connection.end();
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.forward;
+
+import io.trijet.environment.Connection;
+import io.trijet.environment.Lane;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.Request;
+import io.trijet.shard.message.MessageFinder.Found;
+import io.trijet.shard.request.ArrivedRequest;
+import java.util.function.Consumer;
+
+/// One shard of this node, as seen by the `RequestRouter`. Any thread.
+public interface ShardEndpoint {
+    /// Handles a request for the shard. On the shard's lane it is handled before this returns; on any other thread
+    /// it is copied and submitted to that lane, or rejected as busy if the lane is full.
+    void handle(ArrivedRequest request);
+
+    /// Takes what a client answers to a question of this node.
+    void answered(Frame answer, Connection client);
+
+    /// The leader to which a request was to be forwarded is unreachable: nothing of the request was sent, or it is
+    /// repeatable. The callee takes ownership of `own`.
+    void unsent(ArrivedRequest own, NodeId leader);
+
+    /// `by`, to which a request was forwarded, is not the shard's leader and did not execute it. The callee takes
+    /// ownership of `own`.
+    void givenBack(ArrivedRequest own, NodeId by);
+
+    /// A member is reachable: resumes the requests that wait to be forwarded to it.
+    void reached(NodeId member);
+
+    /// Looks up a message as `MessageFinder.find` does; `whenFound` is called on `lane`.
+    void find(Request.OfMessage request, ArrivedRequest by, Lane lane, Consumer<Found> whenFound);
+}

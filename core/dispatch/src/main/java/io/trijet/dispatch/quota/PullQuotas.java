@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.quota;
+
+import static io.trijet.protocol.name.QuotaKind.BYTES_OUT;
+import static io.trijet.protocol.name.QuotaKind.MESSAGES_OUT;
+
+import io.trijet.environment.Clock;
+import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.name.QuotaKind;
+import io.trijet.shard.request.ArrivedRequest;
+import java.util.List;
+
+/// Throttles consumers: what they receive is counted, and their next pull or pop is delayed until they are within the
+/// quota again. Thread-safe.
+final class PullQuotas {
+    /// One that is ready to wait for messages does so for 15 s, and gives up after 30 s.
+    static final long LONGEST_PULL_NANOS = 5 * RateLimit.SECOND;
+    /// Consumers that pop give up a few seconds after the time that they are ready to wait.
+    static final long LONGEST_POP_NANOS = 2 * RateLimit.SECOND;
+
+    static final long LONGEST_NANOS = RateLimit.SECOND;
+    /// What a pull takes in memory besides its frame, about.
+    private static final int BYTES = 1000;
+
+    private static final List<QuotaKind> RATES = List.of(MESSAGES_OUT, BYTES_OUT);
+
+    /// What becomes of a pull.
+    interface Outcome {
+        /// It may be served.
+        void serve(ArrivedRequest counted);
+
+        /// It was made to wait, and is to be judged anew, on the lane.
+        void judgeAgain();
+
+        void reject(QuotaEntities.Violation violation);
+    }
+
+    private final ThrottleQueue held;
+    private final QuotaViolations violations;
+    private final Clock clock;
+
+    PullQuotas(ThrottleQueue held, QuotaViolations violations, Clock clock) {
+        this.held = held;
+        this.violations = violations;
+        this.clock = clock;
+    }
+
+    /// Until when it may be held back.
+    long deadlineNanos(Request.Pull pull) {
+        boolean isPatient = PullSysFlag.has(pull.sysFlag(), PullSysFlag.SUSPEND);
+        return clock.nanos() + (isPatient ? LONGEST_PULL_NANOS : LONGEST_NANOS);
+    }
+
+    long deadlineNanos(Request.Pop pop) {
+        return clock.nanos() + (pop.pollMillis() > 0 ? LONGEST_POP_NANOS : LONGEST_NANOS);
+    }
+
+    void judge(QuotaEntities entities, ArrivedRequest request, long deadlineNanos, Outcome outcome) {
+        long now = clock.nanos();
+        var violation = entities.worst(RATES, now);
+        if (violation.isEmpty()) {
+            outcome.serve(counted(entities, request));
+            return;
+        }
+        // A version 5 consumer waits in its session, which knows its deadline and the other broker names.
+        if (request.submission() != null) {
+            violations.slowed(violation.get(), now);
+            request.answer(new Result.Throttled(violation.get().waitNanos()));
+            return;
+        }
+        long until = now + violation.get().waitNanos();
+        long bytes = BYTES + request.fields().bytes() + request.body().byteSize();
+        boolean waits = deadlineNanos - until >= 0 && held.hold(until, bytes, outcome::judgeAgain);
+        if (waits) violations.slowed(violation.get(), now);
+        else outcome.reject(violation.get());
+    }
+
+    /// An answer without messages costs as much as one with one, so that a client that asks in a loop is slowed down
+    /// too.
+    private ArrivedRequest counted(QuotaEntities entities, ArrivedRequest request) {
+        CountedAnswer.Counter counter = (messages, bytes) -> {
+            long now = clock.nanos();
+            entities.take(MESSAGES_OUT, Math.max(1, messages), now);
+            entities.take(BYTES_OUT, bytes, now);
+        };
+        var sender = request.submission();
+        if (sender == null) return request.answeredOver(new CountedAnswer(request.connection(), counter));
+        return request.with(sender.replying(result -> {
+            if (result instanceof Result.Popped popped)
+                counter.count(popped.messages().size(), popped.bytes());
+            else counter.count(0, 0);
+            sender.reply().accept(result);
+        }));
+    }
+}

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.quota;
+
+import io.trijet.dispatch.quota.QuotaEntities.Entity;
+import io.trijet.dispatch.quota.QuotaEntities.Violation;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.name.QuotaKind;
+import io.trijet.protocol.name.SettingScope;
+import io.trijet.protocol.name.SettingScope.Kind;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.Principal;
+import io.trijet.shard.state.SettingsTable;
+import io.trijet.shard.state.SharedCatalog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Enforces the quotas of users, clients, topics and consumer groups (Kafka: `ClientQuotaManager`). Thread-safe.
+///
+/// Called once for each client request, on the node where it enters. Rates are counted per shard, so they do not depend
+/// on which nodes are leaders. A client above a quota is throttled, and rejected once the delay would exceed the time
+/// that clients wait.
+public final class Quotas {
+    static final int MAX_USAGES = 30_000;
+    /// Instead of a shard, for what counts at the node as a whole.
+    private static final int NODE = -1;
+
+    private final Clock clock;
+    private final Lane lane;
+    private final ThrottleQueue held;
+    private final Usages usages;
+    private final ClientNames clients;
+    private final QuotaViolations violations;
+    private final QuotaRejections rejections;
+    private final SendQuotas sends;
+    private final PullQuotas pulls;
+    private volatile QuotaTable table = QuotaTable.EMPTY;
+    /// What the table was made of. Owned by the lane.
+    private @Nullable SettingsTable read;
+
+    /// A request that is judged; `shard` is where it goes. A send has no `group`.
+    private record Asked(
+            ArrivedRequest request, String topic, @Nullable String group, int shard) {}
+
+    /// What is held back goes on on `lane`.
+    public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
+        this.lane = lane;
+        clock = environment.clock();
+        usages = new Usages(MAX_USAGES, environment.memory(), clock.nanos(), environment.tuning());
+        held = new ThrottleQueue(lane, clock, environment.memory().open(MemoryShare.REQUESTS), environment.tuning());
+        clients = new ClientNames(lane);
+        violations = new QuotaViolations(environment.meter(), clock.nanos());
+        rejections = new QuotaRejections(shards, held, violations, clock);
+        sends = new SendQuotas(held, violations, clock);
+        pulls = new PullQuotas(held, violations, clock);
+    }
+
+    /// Goes by the replicated settings from now on. Before the node starts.
+    public void follow(SharedCatalog catalog) {
+        catalog.listen(() -> set(catalog.shown().settings()));
+    }
+
+    /// Other quotas count at once, also for who waits because of the former ones. On the lane.
+    private void set(SettingsTable settings) {
+        if (held.isClosed() || settings.equals(read)) return;
+        read = settings;
+        boolean hadQuotas = !table.isEmpty();
+        table = new QuotaTable(settings);
+        if (hadQuotas) held.release();
+    }
+
+    /// The node is about to stop: what is held back goes on now, and nothing more is.
+    public void close() {
+        table = QuotaTable.EMPTY;
+        held.close();
+    }
+
+    /// Which client has this connection.
+    public void heartbeat(String clientId, Connection connection) {
+        clients.heard(clientId, connection);
+    }
+
+    /// Who was above a quota since this node was started.
+    public QuotaViolations violations() {
+        return violations;
+    }
+
+    /// Whether there are no quotas, so that nobody need ask.
+    public boolean isEmpty() {
+        return table.isEmpty();
+    }
+
+    /// Passes a request to `onward` during this call, or to `later` on the lane, or rejects it. A pull or pop may
+    /// outlive its frame, so its body, normally empty, is copied.
+    public void admit(
+            ArrivedRequest request, int shard, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
+        switch (request.content()) {
+            case Request.Send send -> send(send, new Asked(request, send.topic(), null, shard), onward);
+            case Request.Pull pull ->
+                pull(
+                        new Asked(request.own(), pull.topic(), pull.group(), shard),
+                        pulls.deadlineNanos(pull),
+                        onward,
+                        later);
+            case Request.Pop pop ->
+                pull(
+                        new Asked(request.own(), pop.topic(), pop.group(), shard),
+                        pulls.deadlineNanos(pop),
+                        onward,
+                        later);
+            default -> onward.accept(request);
+        }
+    }
+
+    private void send(Request.Send send, Asked asked, Consumer<ArrivedRequest> onward) {
+        var entities = entities(asked);
+        var rejection = tooManyConnections(entities, asked.request).or(() -> sends.take(entities, send));
+        if (rejection.isPresent()) rejections.reject(asked.request, asked.shard, rejection.get());
+        else onward.accept(sends.slowed(entities, asked.request));
+    }
+
+    private void pull(
+            Asked asked, long deadlineNanos, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
+        var entities = entities(asked);
+        var rejection = tooManyConnections(entities, asked.request);
+        if (rejection.isPresent()) {
+            rejections.reject(asked.request, asked.shard, rejection.get());
+            return;
+        }
+        if (entities.isEmpty()) {
+            onward.accept(asked.request);
+            return;
+        }
+        pulls.judge(entities, asked.request, deadlineNanos, new PullQuotas.Outcome() {
+            @Override
+            public void serve(ArrivedRequest counted) {
+                onward.accept(counted);
+            }
+
+            // As if it had come only now, by the quotas of now.
+            @Override
+            public void judgeAgain() {
+                var again = new Asked(asked.request.heldUntil(clock.nanos()), asked.topic, asked.group, asked.shard);
+                pull(again, deadlineNanos, later, later);
+            }
+
+            @Override
+            public void reject(Violation violation) {
+                rejections.reject(asked.request, asked.shard, violation);
+            }
+        });
+    }
+
+    private QuotaEntities entities(Asked asked) {
+        var quotas = table;
+        var entities = new ArrayList<Entity>(4);
+        add(entities, quotas, Kind.USER, asked.request.user(), asked.shard);
+        add(entities, quotas, Kind.CLIENT, clientId(asked.request), asked.shard);
+        add(entities, quotas, Kind.TOPIC, asked.topic, asked.shard);
+        add(entities, quotas, Kind.GROUP, asked.group, asked.shard);
+        return new QuotaEntities(entities, asked.group);
+    }
+
+    private @Nullable String clientId(ArrivedRequest request) {
+        return request.principal().map(Principal::clientId).orElseGet(() -> clients.at(request.remote()));
+    }
+
+    private void add(List<Entity> entities, QuotaTable quotas, Kind kind, @Nullable String name, int shard) {
+        if (name == null) return;
+        // Clients may call themselves anything: longer names have no quota of their own, and are not kept.
+        var who = new SettingScope(kind, name.length() > SettingScope.MAX_NAME_CHARS ? SettingScope.ALL : name);
+        var limits = quotas.of(who);
+        if (limits != null) entities.add(new Entity(who, limits, usages.of(who, shard, clock.nanos())));
+    }
+
+    private Optional<Violation> tooManyConnections(QuotaEntities entities, ArrivedRequest request) {
+        return entities.all().stream()
+                .filter(entity -> entity.limits().of(QuotaKind.CONNECTIONS) != QuotaKind.UNLIMITED)
+                .filter(entity -> !isConnected(entity, request))
+                .map(entity -> new Violation(entity, QuotaKind.CONNECTIONS, 0, entities.group()))
+                .findFirst();
+    }
+
+    private boolean isConnected(Entity entity, ArrivedRequest request) {
+        long now = clock.nanos();
+        var open = usages.of(entity.who(), NODE, now).connections();
+        var address = request.remote();
+        return switch (open.heard(address, entity.limits().of(QuotaKind.CONNECTIONS), now)) {
+            case KNOWN -> true;
+            case TOO_MANY -> false;
+            case NEW -> {
+                Runnable closed = () -> open.closed(address);
+                request.principal()
+                        .ifPresentOrElse(
+                                sender -> sender.connection().add(lane, closed),
+                                () -> request.connection().onClosed(lane, closed));
+                yield true;
+            }
+        };
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.route;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The client addresses of each shard on each member: one per shard, as RocketMQ's clients and tools expect of brokers,
+/// or the member's single address for all shards.
+///
+/// A member of an earlier version has a single address, and so does every member until it has advertised its addresses
+/// (`AddressExchange`). Thread-safe.
+public final class ClientAddresses {
+    private final NodeConfig config;
+    private final Map<NodeId, List<Address>> reported = new ConcurrentHashMap<>();
+    /// Connected members that have one address for all shards, or have not advertised their addresses yet.
+    private final Set<NodeId> sharing = ConcurrentHashMap.newKeySet();
+
+    public ClientAddresses(NodeConfig config) {
+        this.config = config;
+        report(config.self(), config.shardAddresses());
+    }
+
+    public Address of(NodeId member, int shard) {
+        var addresses = reported.get(member);
+        if (addresses == null) return config.member(member).broker();
+        return addresses.get(shard < addresses.size() ? shard : 0);
+    }
+
+    /// Whether every shard of every member has its own address, so that the address at which a request arrives
+    /// identifies its shard. A member that is down directs no clients anywhere. Behind a load balancer a request
+    /// may arrive at any node, so the shards that this node leads give no hint.
+    public boolean isEveryShardReached() {
+        return sharing.isEmpty() || config.publicAddress().isPresent();
+    }
+
+    public void connected(NodeId member) {
+        if (!hasOneForEach(member)) sharing.add(member);
+    }
+
+    private boolean hasOneForEach(NodeId member) {
+        var addresses = reported.get(member);
+        return addresses != null
+                && Set.copyOf(addresses).size() >= config.shards().size();
+    }
+
+    public void lost(NodeId member) {
+        sharing.remove(member);
+    }
+
+    /// What a member says of itself: an address for each shard, or one for all; nothing where that is the one
+    /// which is configured here. While the cluster gets another shard, it may have one more or less than this node.
+    public void report(NodeId member, List<Address> addresses) {
+        if (addresses.isEmpty()) reported.remove(member);
+        else reported.put(member, List.copyOf(addresses));
+        boolean isOneForAll =
+                addresses.size() <= 1 && addresses.size() < config.shards().size();
+        if (isOneForAll) sharing.add(member);
+        else sharing.remove(member);
+    }
+}

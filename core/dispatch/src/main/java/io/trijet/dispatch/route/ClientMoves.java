@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.route;
+
+import io.trijet.cluster.BrokerMetric;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.leader.ShardLeaders;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.name.Language;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/// Moves remoting clients to another node without a failed request. Any thread.
+///
+/// Behind a load balancer, a client keeps its connection wherever leadership moves. So this node responds to one
+/// request with `GO_AWAY` instead of executing it; Java clients from 5.3.2 on reconnect and repeat the request. They
+/// give up at a second such response, so a new connection is always served. A connection is tracked from its first
+/// heartbeat; tools send none and are never moved. See decision 87.
+public final class ClientMoves {
+    /// Time for the load balancer to learn that this node is to be avoided, if a client has come back.
+    static final long AVOIDED_NANOS = 2_000_000_000L;
+
+    /// Less than the interval of heartbeats.
+    static final long FORWARDING_NANOS = 20_000_000_000L;
+
+    /// The client does not close the connection that it has left. This is longer than any of its polls there.
+    static final long LINGER_NANOS = 45_000_000_000L;
+
+    /// Every client names it, also one that only consumes.
+    private static final String INNER_PRODUCER = "CLIENT_INNER_PRODUCER";
+
+    private static final Response GO_AWAY =
+            Response.reject(ResponseCode.GO_AWAY, "reconnect: another node can serve this client better");
+
+    /// `sinceNanos`: the time of its first heartbeat, or when it was last asked to reconnect.
+    private record Known(long sinceNanos, boolean isProducer, boolean hasLeft) {}
+
+    private final boolean isBalanced;
+    private final ShardLeaders leads;
+    private final BooleanSupplier yields;
+    private final Environment environment;
+    private final Lane lane;
+    private final Map<Connection, Known> connections = new ConcurrentHashMap<>();
+
+    /// `yields`: whether this node is to lead nothing.
+    public ClientMoves(NodeConfig config, ShardLeaders leads, BooleanSupplier yields, Environment environment) {
+        this.leads = leads;
+        this.yields = yields;
+        this.environment = environment;
+        isBalanced = config.publicAddress().isPresent();
+        lane = environment.lanes().apply(config.shards().getFirst());
+    }
+
+    /// True if clients are better off at any other node. A node that still leads is never avoided: so not all are.
+    public boolean isAvoided() {
+        return yields.getAsBoolean() && leads.isNoneHere();
+    }
+
+    /// True while a producer may still send to this node.
+    public boolean hasProducers() {
+        return connections.values().stream().anyMatch(known -> known.isProducer && !known.hasLeft);
+    }
+
+    void heard(Heartbeat heartbeat, Connection connection) {
+        boolean isProducer = heartbeat.producerGroups().stream().anyMatch(group -> !group.equals(INNER_PRODUCER));
+        if (connections.putIfAbsent(connection, new Known(environment.clock().nanos(), isProducer, false)) == null)
+            connection.onClosed(lane, () -> connections.remove(connection));
+        else
+            connections.computeIfPresent(
+                    connection, (_, known) -> new Known(known.sinceNanos, isProducer, known.hasLeft));
+    }
+
+    /// True if the request, which came to the address of this shard, is answered and must not be executed.
+    boolean sendsAway(Frame frame, Connection connection, int shard) {
+        if (!isBalanced || frame.isOneWay()) return false;
+        var known = connections.get(connection);
+        if (known == null) return false;
+        long now = environment.clock().nanos();
+        long age = now - known.sinceNanos;
+        if (age < AVOIDED_NANOS) return false;
+        boolean isDue = canMove(frame) && (isAvoided() || (age >= FORWARDING_NANOS && isDetour(frame, shard)));
+        if (isDue) sendAway(frame, connection, new Known(now, known.isProducer, true));
+        else if (known.hasLeft) connections.replace(connection, known, new Known(now, known.isProducer, false));
+        return isDue;
+    }
+
+    private static boolean canMove(Frame frame) {
+        return frame.language() == Language.JAVA && frame.replyFormat().knowsGoAway();
+    }
+
+    /// That is not urgent, so it waits for a request whose failure no application would notice.
+    private boolean isDetour(Frame frame, int shard) {
+        if (frame.code() != RequestCode.HEART_BEAT) return false;
+        var lead = leads.of(shard);
+        return lead.leader().isPresent() && !lead.isHere();
+    }
+
+    private void sendAway(Frame frame, Connection connection, Known left) {
+        connections.computeIfPresent(connection, (_, _) -> left);
+        environment.meter().add(BrokerMetric.CLIENTS_MOVED, 1);
+        connection.push(FrameCodec.encodeResponse(frame, GO_AWAY));
+        lane.post(() -> lane.at(left.sinceNanos + LINGER_NANOS, () -> {
+            if (left.equals(connections.get(connection))) connection.close("the client has moved to another node");
+        }));
+    }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.route;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.cluster.leader.ShardLeaders;
+import io.trijet.environment.Clock;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.LeaderClaim;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.detector.FailureDetector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The leader of each shard for clients' routes: the one that this node is in contact with, or else one that another
+/// member reports. This node may be partitioned from a leader that all other nodes and the clients can reach.
+///
+/// Other members' reports count only some time after this node lost the leader: if it failed, they have noticed by then
+/// and no longer report it.
+public final class KnownLeaders {
+    private static final int BEATS_TO_NOTICE = 5;
+
+    private final NodeConfig config;
+    private final NodeId self;
+    private final ShardLeaders leads;
+    private final FailureDetector detector;
+    private final Clock clock;
+    private final long noticeNanos;
+
+    public KnownLeaders(NodeConfig config, ShardLeaders leads, FailureDetector detector, Clock clock) {
+        this.config = config;
+        this.self = config.self();
+        this.leads = leads;
+        this.detector = detector;
+        this.clock = clock;
+        noticeNanos = config.settings().detector().heartbeat().toNanos() * BEATS_TO_NOTICE;
+    }
+
+    /// Of one shard, by its number.
+    public Optional<NodeId> of(int shard) {
+        var own = leads.of(shard);
+        if (own.leader().isPresent()) return own.leader().filter(this::isHeard);
+        boolean counts = clock.nanos() - own.sinceNanos() >= noticeNanos;
+        return counts ? reported(shard, own) : Optional.empty();
+    }
+
+    /// The time at which a shard's leadership counts as settled: immediately if this node is in contact with its
+    /// leader, soon if another member is, and otherwise `holdNanos` after the leader was lost, when any election is
+    /// over. Empty means now.
+    public OptionalLong settledNanos(int shard, long holdNanos) {
+        var own = leads.of(shard);
+        if (own.leader().isPresent()) return OptionalLong.empty();
+        boolean isReported = reported(shard, own).isPresent();
+        return OptionalLong.of(own.sinceNanos() + (isReported ? Math.min(noticeNanos, holdNanos) : holdNanos));
+    }
+
+    /// What this node reports to the others: first-hand knowledge only.
+    public List<LeaderClaim> claims() {
+        var claims = new ArrayList<LeaderClaim>();
+        for (int shard = 0; shard < config.shards().size(); shard++) {
+            var lead = leads.of(shard);
+            claims.add(new LeaderClaim(lead.term(), lead.leader().filter(this::isHeard)));
+        }
+        return claims;
+    }
+
+    public boolean isHeard(NodeId node) {
+        return node.equals(self) || detector.health(node).state() != MemberHealth.State.DOWN;
+    }
+
+    /// False for a node that may not have opened this shard, which the cluster got later. It would not even know the
+    /// name, and take a request for one of its first shard.
+    public boolean hasOpened(NodeId node, int shard) {
+        return node.equals(self)
+                || config.added().of(shard).isEmpty()
+                || shard < detector.claims(node).size();
+    }
+
+    /// Whether this node leads it knows better than anybody else.
+    private Optional<NodeId> reported(int shard, ShardLeaders.Lead own) {
+        return reported(own.term(), claims(shard)).filter(leader -> !leader.equals(self));
+    }
+
+    private List<LeaderClaim> claims(int shard) {
+        var claims = new ArrayList<LeaderClaim>();
+        for (var member : detector.all().sequencedKeySet()) {
+            var said = detector.claims(member);
+            if (shard < said.size()) claims.add(said.get(shard));
+        }
+        return claims;
+    }
+
+    /// The leader of the highest term that anybody claims; nobody if this node knows of a higher one.
+    static Optional<NodeId> reported(long ownTerm, List<LeaderClaim> claims) {
+        long term = ownTerm;
+        Optional<NodeId> leader = Optional.empty();
+        for (var claim : claims) {
+            if (claim.leader().isEmpty() || claim.term() < term) continue;
+            term = claim.term();
+            leader = claim.leader();
+        }
+        return leader;
+    }
+}

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.route;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.dispatch.access.AccessControl;
+import io.trijet.dispatch.forward.ShardEndpoint;
+import io.trijet.dispatch.quota.Quotas;
+import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Lane;
+import io.trijet.protocol.Command.Scope;
+import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.name.Language;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.message.MessageFinder.Found;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.InternalConnection;
+import io.trijet.shard.request.PendingResult;
+import io.trijet.shard.request.Principal;
+import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.request.RequestGuard;
+import io.trijet.shard.request.Submission;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Routes each authorized request to its shard. Thread-safe.
+public final class RequestRouter {
+    private static final String NOT_YET = "this node has not opened that broker name yet: use another node";
+
+    private final ShardSelector addressing;
+    private final NodeConfig config;
+    private final AccessControl access;
+    private final RequestFrames frames;
+    private final Quotas quotas;
+    private final ClientMoves moves;
+    private final Lane lane;
+    private final RequestGuard guard;
+    private final HalfMessageGate halfMessages = new HalfMessageGate();
+    private volatile List<ShardEndpoint> shards = List.of();
+
+    /// `lane` is the first shard's.
+    public RequestRouter(
+            NodeConfig config,
+            ShardSelector addressing,
+            AccessControl access,
+            Quotas quotas,
+            ClientMoves moves,
+            RequestFrames frames,
+            Lane lane) {
+        this.addressing = addressing;
+        this.config = config;
+        this.access = access;
+        this.quotas = quotas;
+        this.moves = moves;
+        this.frames = frames;
+        this.lane = lane;
+        guard = RequestGuard.outsideShards(lane);
+    }
+
+    /// The shards in the order of their numbers. Before anything is asked, and when one was added.
+    public void open(List<? extends ShardEndpoint> entrances) {
+        shards = List.copyOf(entrances);
+    }
+
+    /// For a shutdown: admits no new transaction, and runs `then` once the open ones have had time to end.
+    public void finishTransactions(Runnable then) {
+        halfMessages.close(lane, then);
+    }
+
+    /// Takes one frame of a client, which came to the address of the shard with the number `address`. Its bytes
+    /// are needed during the call only.
+    public void handle(Frame frame, Connection connection, int address) {
+        if (frame.isResponse()) shards.get(ShardSelector.FIRST).answered(frame, connection);
+        else if (!guard.run("a client's request", () -> admit(frame, connection, address)) && !frame.isOneWay())
+            connection.push(FrameCodec.encodeResponse(frame, RequestGuard.FAILED));
+    }
+
+    /// Takes a request of a version 5 client for the shard with this number. It is admitted, limited, forwarded and
+    /// handled like one that came as a frame. `reply` gets its result on any thread, unless `connection` is closed.
+    public void submit(
+            Request.Encodable content, int shard, Principal sender, Connection connection, Consumer<Result> reply) {
+        var request =
+                frames.submitted(content, new Submission(Optional.of(sender), Optional.empty(), reply), connection);
+        if (!guard.run(request.command(), () -> access.admit(request).ifPresent(admitted -> route(admitted, shard))))
+            request.answer(RequestGuard.FAILED);
+    }
+
+    /// Takes a request of this node's own. Its result comes on `asker`, within the request budget.
+    public void submit(Request.Encodable content, int shard, Lane asker, Consumer<Result> reply) {
+        var pending = new PendingResult(config.own().broker(), result -> asker.post(() -> reply.accept(result)));
+        ask(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
+    }
+
+    private void admit(Frame frame, Connection connection, int address) {
+        if (moves.sendsAway(frame, connection, address)) return;
+        access.admit(frame, connection)
+                .ifPresent(request -> ReservedKeyValues.rejection(request.content())
+                        .ifPresentOrElse(request::answer, () -> route(request, address)));
+    }
+
+    private void route(ArrivedRequest request, int address) {
+        if (address >= shards.size()
+                || ShardSelector.names(request, config.added().lacking())) {
+            request.connection().close(NOT_YET);
+            return;
+        }
+        switch (request.command().scope()) {
+            case BROKER -> {
+                if (halfMessages.admit(request)) askWithinQuotas(addressing.shardOf(request, address), request);
+            }
+            case NODE -> {
+                if (request.submission() == null
+                        && request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat)) {
+                    quotas.heartbeat(heartbeat.clientId(), request.connection());
+                    moves.heard(heartbeat, request.connection());
+                }
+                ask(ShardSelector.FIRST, request);
+            }
+            case CATALOG, CATALOG_AND_BROKER -> askCatalog(request, address);
+            case MEMBERS ->
+                request.reject(
+                        ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
+                        "request code " + request.command().code() + " is for members only: use a node's HTTP API");
+        }
+    }
+
+    /// A pull may have to wait, and its sender may be less welcome after that.
+    private void askWithinQuotas(int shard, ArrivedRequest request) {
+        if (quotas.isEmpty()) {
+            ask(shard, request);
+            return;
+        }
+        var users = access.table();
+        quotas.admit(
+                request,
+                shard,
+                admitted -> ask(shard, admitted),
+                late -> access.revoked(users, late).ifPresentOrElse(late::answer, () -> ask(shard, late)));
+    }
+
+    /// The name of a new shard is known a moment before the shard can be asked.
+    void ask(int shard, ArrivedRequest request) {
+        var open = shards;
+        if (shard < open.size()) open.get(shard).handle(request);
+        else request.connection().close(NOT_YET);
+    }
+
+    /// First the catalog: what a shard itself keeps goes once nobody can add to it.
+    private void askCatalog(ArrivedRequest request, int address) {
+        var meant = addressing.shardsOf(request, address);
+        var named = meant.size() == 1 ? addressing.naming(request, meant.getFirst()) : request;
+        var others =
+                meant.stream().filter(shard -> shard != ShardSelector.FIRST).toList();
+        if (request.command().scope() == Scope.CATALOG || others.isEmpty()) ask(ShardSelector.FIRST, named);
+        else askInTurn(ShardSelector.FIRST, others, named.own());
+    }
+
+    /// One shard after another. The client receives the first failure; repeating the whole request is harmless.
+    private void askInTurn(int shard, List<Integer> others, ArrivedRequest own) {
+        if (others.isEmpty()) {
+            ask(shard, own);
+            return;
+        }
+        // So that each shard says when it is done.
+        var catcher = catcher(own.remote(), lane, answer -> {
+            if (answer.isEmpty()) own.connection().close("unknown outcome of " + own.command());
+            else if (answer.get().code() == ResponseCode.SUCCESS)
+                askInTurn(others.getFirst(), others.subList(1, others.size()), own);
+            else own.answer(Response.of(answer.get()));
+        });
+        ask(shard, own.askedBy(catcher));
+    }
+
+    /// Sends a request to one shard of the cluster, wherever its leader is, on behalf of a client. Delivers the
+    /// response, or the fact that the outcome is unknown, on `asker` within the request budget.
+    public void ask(
+            int shard, int code, Fields fields, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+        ask(shard, requestFrame(code, fields, Response.NO_BODY), onBehalfOf, asker, whenKnown);
+    }
+
+    /// The same with any question.
+    public void ask(int shard, Frame wanted, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+        request(wanted, onBehalfOf, asker, whenKnown).ifPresent(request -> ask(shard, request));
+    }
+
+    /// Asks the shard of `asker` on behalf of this node; `whenKnown` is called on that shard's lane.
+    public void askOwnShard(ShardContext asker, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
+        askOwnShard(asker, requestFrame(code, fields, Response.NO_BODY), whenKnown);
+    }
+
+    public void askOwnShard(ShardContext asker, Frame wanted, Consumer<Optional<Frame>> whenKnown) {
+        ask(asker.number(), wanted, config.own().broker(), asker.lane(), whenKnown);
+    }
+
+    /// Builds a request from this node itself; empty if the request is malformed, which is also reported as its
+    /// response.
+    Optional<ArrivedRequest> request(
+            Frame request, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+        return frames.read(request, catcher(onBehalfOf, asker, whenKnown));
+    }
+
+    private Connection catcher(Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
+        return new InternalConnection(
+                onBehalfOf, config.settings().protocol(), answer -> asker.post(() -> whenKnown.accept(answer)));
+    }
+
+    /// A question of this node's own.
+    public static Frame requestFrame(int code, Fields fields, MemorySegment body) {
+        return new Frame(HeaderEncoding.ROCKETMQ, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields, body);
+    }
+
+    /// Looks up a message of any shard as `MessageFinder.find` does; `whenFound` is called on `asker`.
+    public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
+        int shard = addressing.shardAt(request.physicalOffset());
+        shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, asker, whenFound);
+    }
+}

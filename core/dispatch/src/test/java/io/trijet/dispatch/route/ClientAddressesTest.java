@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FlushMode;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.storage.StorageConfig;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClientAddressesTest {
+    private static final NodeId SELF = new NodeId("n0");
+    private static final NodeId OTHER = new NodeId("n1");
+    private static final List<Address> OWN = List.of(new Address("10.0.0.1", 10_911), new Address("10.0.0.1", 11_011));
+    private static final List<Address> OF_OTHER =
+            List.of(new Address("10.0.0.2", 10_911), new Address("10.0.0.2", 11_011));
+
+    private static ClientAddresses addresses(List<Address> own) {
+        var members = List.of(
+                new NodeConfig.Member(SELF, OWN.getFirst(), new Address("10.0.0.1", 9_876)),
+                new NodeConfig.Member(OTHER, OF_OTHER.getFirst(), new Address("10.0.0.2", 9_876)));
+        return new ClientAddresses(new NodeConfig(
+                "trijet",
+                "id",
+                SELF,
+                members,
+                List.of("broker-a", "broker-b"),
+                ReplicationMode.RAFT,
+                NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC),
+                own));
+    }
+
+    /// A node may be started while another is down for days: what is asked of one broker name concerns that one
+    /// then, too.
+    @Test
+    void a_member_that_is_away_shares_no_address() {
+        var addresses = addresses(OWN);
+        assertThat(addresses.isEveryShardReached()).isTrue();
+
+        addresses.connected(OTHER);
+        assertThat(addresses.isEveryShardReached()).isFalse();
+        addresses.lost(OTHER);
+        assertThat(addresses.isEveryShardReached()).isTrue();
+    }
+
+    @Test
+    void a_member_has_the_addresses_that_it_reported_or_one_for_all() {
+        var addresses = addresses(OWN);
+        addresses.connected(OTHER);
+        assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());
+
+        addresses.report(OTHER, OF_OTHER);
+        assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getLast());
+        assertThat(addresses.isEveryShardReached()).isTrue();
+
+        addresses.report(OTHER, List.of());
+        assertThat(addresses.of(OTHER, 1)).isEqualTo(OF_OTHER.getFirst());
+        assertThat(addresses.isEveryShardReached()).isFalse();
+    }
+
+    @Test
+    void a_node_without_further_addresses_shares_its_own() {
+        assertThat(addresses(List.of()).isEveryShardReached()).isFalse();
+    }
+}

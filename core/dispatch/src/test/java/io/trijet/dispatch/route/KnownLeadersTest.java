@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.dispatch.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.environment.NodeId;
+import io.trijet.replication.LeaderClaim;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class KnownLeadersTest {
+    private static LeaderClaim claim(long term, String leader) {
+        return new LeaderClaim(term, leader.isEmpty() ? Optional.empty() : Optional.of(new NodeId(leader)));
+    }
+
+    private static String reported(long ownTerm, LeaderClaim... claims) {
+        return KnownLeaders.reported(ownTerm, List.of(claims)).map(NodeId::name).orElse("nobody");
+    }
+
+    @Test
+    void the_highest_term_counts() {
+        assertThat(reported(3, claim(5, "n2"), claim(4, "n1"))).isEqualTo("n2");
+        assertThat(reported(3, claim(4, "n1"), claim(5, "n2"))).isEqualTo("n2");
+    }
+
+    @Test
+    void a_leader_of_this_nodes_own_term_counts_and_of_an_older_one_does_not() {
+        assertThat(reported(4, claim(4, "n1"))).isEqualTo("n1");
+        assertThat(reported(5, claim(4, "n1"))).isEqualTo("nobody");
+    }
+
+    @Test
+    void who_receives_from_no_leader_says_nothing() {
+        assertThat(reported(3, claim(5, ""), claim(4, "n1"))).isEqualTo("n1");
+        assertThat(reported(3)).isEqualTo("nobody");
+    }
+}

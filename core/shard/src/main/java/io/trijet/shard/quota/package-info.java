@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// Quotas: how much a user, a client or a topic may send and receive, enforced where a request enters the node. Start
-/// with `Quotas`. Depends on no handler and no route.
-@NullMarked
-package io.trijet.shard.quota;
-
-import org.jspecify.annotations.NullMarked;

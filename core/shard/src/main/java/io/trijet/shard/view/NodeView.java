@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.view;
+
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.ReplicationView;
+import io.trijet.shard.account.QueueAccount;
+import io.trijet.shard.account.ShardAccounts;
+import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.UnacknowledgedMessages;
+import io.trijet.storage.DamagedRange;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.QueueRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The immutable status of one node for operators, metrics and tests, combined from its shards.
+///
+/// `serving` is true once the log is recovered and, on the leader, its tail is scanned. `shutBecause` is the reason, if
+/// any, why clients are rejected nevertheless. A `drained` node leads no shard, does not vote and counts toward no
+/// quorum until it is restarted. `diskUsed` is the used fraction of the disk, 0 to 1. `counters` are the broker's own
+/// totals since startup, by name.
+public record NodeView(
+        String cluster,
+        String clusterId,
+        NodeId self,
+        boolean serving,
+        Optional<String> shutBecause,
+        boolean drained,
+        long startedWallMillis,
+        double diskUsed,
+        List<ShardView> shards,
+        Supplier<List<ClientView>> registered,
+        Map<String, Long> counters) {
+    /// Prefix of the names of the counters of rejected sends; the reason follows.
+    public static final String REJECTED_SENDS = "refusedSends.";
+
+    public NodeView {
+        shards = List.copyOf(shards);
+    }
+
+    /// The clients that are registered here. Made from `registered` by who asks.
+    public List<ClientView> clients() {
+        return registered.get();
+    }
+
+    /// That of the cluster (`FeatureLevel`): it is in the first shard.
+    public int featureLevel() {
+        return shards.isEmpty() ? FeatureLevel.FIRST : shards.getFirst().state().level();
+    }
+
+    /// The cluster's topics: they are in the first shard.
+    public List<TopicConfig> topics() {
+        return shards.isEmpty() ? List.of() : shards.getFirst().topics();
+    }
+
+    /// The cluster's subscription groups: they are in the first shard.
+    public List<GroupConfig> subscriptionGroups() {
+        return shards.isEmpty() ? List.of() : shards.getFirst().subscriptionGroups();
+    }
+
+    /// One shard on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state; the
+    /// leader's state reflects the end of the log. Only the first shard's state has topics and subscription groups.
+    /// `damage` is what is currently corrupt in this node's log and kept files, which were scrubbed in full
+    /// `scrubPasses` times since startup. `rejections` are what the shard currently rejects or cannot serve.
+    ///
+    /// `state` and `ranges` are the shard's own objects, not copies; lists are built on demand by the caller.
+    /// `messageBytes`, the average message size of each topic, is computed only while it is being requested.
+    public record ShardView(
+            String name,
+            ReplicationView replication,
+            long indexedEnd,
+            ShardAccounts accounts,
+            List<DamagedRange> damage,
+            long scrubPasses,
+            List<Rejection> rejections,
+            Supplier<Map<String, Integer>> messageBytes) {
+        public ShardView {
+            damage = List.copyOf(damage);
+            rejections = List.copyOf(rejections);
+        }
+
+        public BrokerState state() {
+            return accounts.state();
+        }
+
+        public SortedMap<QueueKey, QueueRange> ranges() {
+            return accounts.ranges();
+        }
+
+        public List<TopicConfig> topics() {
+            return List.copyOf(state().catalog().topics());
+        }
+
+        public List<GroupConfig> subscriptionGroups() {
+            return List.copyOf(state().catalog().groups());
+        }
+
+        /// The queues that ever had a message, by topic and number.
+        public List<QueueView> queues() {
+            var list = new ArrayList<QueueView>(ranges().size());
+            ranges().forEach((queue, range) -> list.add(new QueueView(queue, range.minOffset(), range.maxOffset())));
+            return list;
+        }
+
+        /// Reports the number of unconsumed messages for each consumer offset.
+        public void forEachLag(Consumer<Lag> visitor) {
+            for (var group : state().groupsWithOffsets()) forEachLag(group, visitor);
+        }
+
+        /// The same for the offsets of one consumer group.
+        public void forEachLag(String group, Consumer<Lag> visitor) {
+            state().offsetsOf(group).forEach((queue, next) -> {
+                var range = ranges().get(queue);
+                long waiting = range == null
+                        ? 0
+                        : QueueAccount.of(state(), group, queue, range).lag();
+                var popped = new UnacknowledgedMessages(state(), group, queue);
+                long inFlight = popped.messageCount();
+                visitor.accept(new Lag(group, queue, popped.oldestOffset(next), waiting + inFlight, inFlight));
+            });
+        }
+    }
+
+    /// Messages of one queue that a consumer group has not consumed yet, of which the first has `oldestOffset`.
+    /// `inFlight` of them are popped, and not acknowledged.
+    public record Lag(String group, QueueKey queue, long oldestOffset, long messages, long inFlight) {}
+
+    /// One queue below the safe end: its first kept queue offset and the next to come.
+    public record QueueView(QueueKey queue, long minOffset, long maxOffset) {}
+
+    /// One registered client; `groups` are its producer and consumer groups.
+    public record ClientView(
+            String clientId,
+            String address,
+            String language,
+            int version,
+            List<String> producerGroups,
+            List<String> consumerGroups,
+            long lastHeardMillisAgo) {}
+
+    /// Gathers what the features of a group know.
+    public static final class Builder {
+        private Supplier<List<ClientView>> clients = List::of;
+        private final Map<String, Long> counters = new TreeMap<>();
+
+        /// May be called later from any thread, but must return the state as of this call.
+        public Builder clients(Supplier<List<ClientView>> registered) {
+            clients = registered;
+            return this;
+        }
+
+        public Builder counter(String name, long value) {
+            counters.merge(name, value, Long::sum);
+            return this;
+        }
+
+        public Supplier<List<ClientView>> clients() {
+            return clients;
+        }
+
+        public Map<String, Long> counters() {
+            return counters;
+        }
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.view;
+
+import io.trijet.shard.log.Housekeeping;
+import io.trijet.shard.timer.Timers;
+import io.trijet.shard.transaction.PendingTransactions;
+import io.trijet.storage.Log;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// A condition under which a shard on this node rejects a kind of request for as long as the condition lasts, with the
+/// reason and the remedy. The rejection of a single request, such as for a wrong topic, is not one.
+public record Rejection(Kind kind, String why) {
+    /// The kind of requests that are rejected.
+    public enum Kind {
+        /// Every send.
+        SENDS,
+        /// Sends of a kind, as transactions.
+        SOME_SENDS,
+        /// Pulls of a part of the log.
+        SOME_PULLS;
+
+        /// As labels and pages have it.
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /// All of a shard, on its lane.
+    public static List<Rejection> of(
+            Log log, Housekeeping housekeeping, PendingTransactions transactions, Timers timers, int maxDelayed) {
+        var found = new ArrayList<Rejection>();
+        housekeeping.noRoom().ifPresent(why -> found.add(new Rejection(Kind.SENDS, why)));
+        if (!transactions.hasRoom()) found.add(new Rejection(Kind.SOME_SENDS, transactions.rejection()));
+        if (timers.index().pendingCount() >= maxDelayed)
+            found.add(new Rejection(
+                    Kind.SOME_SENDS,
+                    "the limit of pending delayed messages is reached: max-delayed-messages = " + maxDelayed));
+        housekeeping.delayed().rejection().ifPresent(why -> found.add(new Rejection(Kind.SOME_SENDS, why)));
+        int damaged = log.corruptRanges().size();
+        if (damaged > 0)
+            found.add(
+                    new Rejection(
+                            Kind.SOME_PULLS,
+                            damaged
+                                    + " corrupt ranges of the log are not served by this node until they are repaired from another node"));
+        int files = log.damagedRanges().size() - damaged;
+        if (files > 0)
+            found.add(new Rejection(
+                    Kind.SOME_PULLS,
+                    files + " kept files are corrupt: their unreadable messages"
+                            + " are not served by this node until they are repaired"));
+        return List.copyOf(found);
+    }
+}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// Fuzz targets for the decoders in the production package of the same name.
-@NullMarked
-package io.trijet.broker.route;
-
-import org.jspecify.annotations.NullMarked;
