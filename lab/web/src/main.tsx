@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { render } from 'preact';
 import 'uplot/dist/uPlot.min.css';
-import { call } from './contract/calls';
+import { call } from '@console/contract/calls';
 import { Feed } from './contract/feed';
 import type { History } from './contract/types';
 import { gathered } from './state/gathered';
 import { Store } from './state/store';
 import { App } from './view/App';
-import './style.css';
+import '@console/style.css';
 
 const store = new Store();
 const feed = new Feed(

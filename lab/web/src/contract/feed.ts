@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { Answer } from './calls';
+import type { Answer } from '@console/contract/calls';
 import type { Happening, History, LabState, Operation } from './types';
 
 /** Who wants to know. */

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import type { Level, Problem } from '@console/contract/console';
 
 /**
  * The lab's JSON, field by field. What is unknown is null or absent, never made up. `atMillis` counts from the epoch by
@@ -18,8 +19,6 @@ export interface LabState {
   /** While the nodes are stopped on purpose: why, as a clause ("the modes are compared"). */
   standStill?: string | null;
 }
-
-export type Level = 'healthy' | 'degraded' | 'down' | 'starting' | 'idle';
 
 export interface Node {
   node: string;
@@ -181,14 +180,6 @@ export interface Operation {
 export interface Compared {
   endedMillis: number;
   result: unknown;
-}
-
-/** RFC 9457, with what to do about it. */
-export interface Problem {
-  title: string;
-  status: number;
-  detail: string;
-  hint: string;
 }
 
 export interface History {

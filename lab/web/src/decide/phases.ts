@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import { duration } from '@console/decide/words';
 import type { Failover, LabState } from '../contract/types';
-import { duration } from './words';
 
 /** One step of a switch. `millis` is null where no node reported it. */
 export interface Phase {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { LabState, Level } from '../contract/types';
-import { age, clockTime } from './words';
+import type { Level } from '@console/contract/console';
+import { age, clockTime } from '@console/decide/words';
+import type { LabState } from '../contract/types';
 
 /** Without news for this long the page says so, and trusts nothing that it shows. */
 export const STALE_MILLIS = 3_000;

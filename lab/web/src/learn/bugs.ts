@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { count, duration, plural } from '../decide/words';
+import { count, duration, plural } from '@console/decide/words';
 import type { BugMission } from './mission';
 import { CAP, FILE_SYSTEMS, GRAY_FAILURE, RAFT } from './papers';
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { count, duration } from '../decide/words';
+import { count, duration } from '@console/decide/words';
 
 export const MODES = ['single', 'async', 'sync', 'raft'];
 export const DEFAULT_MESSAGES = 20_000;

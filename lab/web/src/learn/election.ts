@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+import { duration } from '@console/decide/words';
 import type { Failover } from '../contract/types';
 import { switchOf } from '../decide/phases';
-import { duration } from '../decide/words';
 import { number, text, type ClusterMission, type Fact, type Scene, type Seen } from './mission';
-import { events, groupOf, led, onNode, readBack, startAgain, traffic } from './steps';
 import { RAFT } from './papers';
+import { events, groupOf, led, onNode, readBack, startAgain, traffic } from './steps';
 
 export const ELECTION: ClusterMission = {
   id: 'election',

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+import { count, plural } from '@console/decide/words';
 import { growOffer, type Situation } from '../decide/offers';
 import { isRunning, shownLeader } from '../decide/seats';
-import { count, plural } from '../decide/words';
 import { number, text, type ClusterMission, type Scene, type Seen, type Step } from './mission';
 import { RAFT } from './papers';
 import { areAllInSync, events, inSync, isUp, led, onNode, readBack, traffic } from './steps';

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import { bytes, count } from '@console/decide/words';
 import { heal, unavailable } from '../decide/offers';
-import { bytes, count } from '../decide/words';
 import { number, text, type ClusterMission, type Scene, type Seen } from './mission';
 import { RAFT } from './papers';
 import { events, groupOf, led, readBack, replicaOf, traffic } from './steps';

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { Happening, LabState, Operation, Problem } from '../contract/types';
-import type { Failover, FaultKind } from '../contract/types';
+import type { Problem } from '@console/contract/console';
+import type { Happening, LabState, Operation, Failover, FaultKind } from '../contract/types';
 
 /** A file of this repository, and what to look for there. A test sees that it exists. */
 export interface Place {

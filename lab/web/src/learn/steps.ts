@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+import { count, duration, plural } from '@console/decide/words';
 import type { Group, LabState, Node, Operation, Replica, Verification } from '../contract/types';
 import { shownLeader, isRunning } from '../decide/seats';
-import { count, duration, plural } from '../decide/words';
 import { text, type Ask, type Fact, type Scene, type Seen, type Step } from './mission';
 
 /** Steps that more than one mission has. */

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import { computed, signal } from '@preact/signals';
-import { call, type Answer } from '../contract/calls';
+import { call, type Answer } from '@console/contract/calls';
+import { count, duration } from '@console/decide/words';
 import type { Listener } from '../contract/feed';
 import type { Compared, Failover, FaultKind, Faults, Happening, History, LabState, Operation, Sample } from '../contract/types';
 import { appended, withHappenings, withNotice, withOperation, withSamples } from '../decide/bounded';
 import { isAnnounced } from '../decide/explain';
-import { isSameSwitch, isUnfinished } from '../decide/phases';
 import { haltReason, type Offer, type Situation } from '../decide/offers';
+import { isSameSwitch, isUnfinished } from '../decide/phases';
 import { isStale, verdict, verdictOf } from '../decide/verdict';
-import { count, duration } from '../decide/words';
 import { BROWSER, Learning } from './learning';
 
 /** What became of something that the reader asked for. `instead` is what to try where it failed. */

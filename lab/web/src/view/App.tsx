@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { FunctionComponent } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { linkTo, place } from '../state/place';
+import { linkTo, place } from '@console/state/place';
+import { DATA_VIEWS } from '@console/view/views';
 import type { Store } from '../state/store';
-import { DATA_VIEWS } from './console/views';
 import { Faults } from './Faults';
 import { Learn } from './Learn';
 import { Notices, Question, RunningOperations } from './Notices';

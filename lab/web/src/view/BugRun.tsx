@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-import { count, duration } from '../decide/words';
+import { count, duration } from '@console/decide/words';
+import { Mark } from '@console/view/Mark';
+import { PlainButton } from '@console/view/PlainButton';
 import { isShown, type BugResult, type Side } from '../learn/bugs';
 import type { BugMission } from '../learn/mission';
 import type { Store } from '../state/store';
-import { Mark } from './Mark';
 import { OperationStands } from './OperationStands';
-import { PlainButton } from './Press';
 
 /** Lets a bug happen, then lets the same mishap happen where it does no harm. */
 export function BugRun({ store, mission }: { store: Store; mission: BugMission }) {

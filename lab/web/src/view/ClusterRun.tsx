@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useRef } from 'preact/hooks';
-import { age, clockTime } from '../decide/words';
+import { age, clockTime } from '@console/decide/words';
+import { Mark } from '@console/view/Mark';
+import { PlainButton } from '@console/view/PlainButton';
 import { NEW_RUN, stepOf, type ClusterMission, type Run, type Seen, type Step } from '../learn/mission';
 import { repairs } from '../learn/missions';
 import { BUSY } from '../state/learning';
 import type { Store } from '../state/store';
-import { Mark } from './Mark';
-import { PlainButton } from './Press';
 
 /**
  * A mission on the running cluster: one button goes through its steps, so that the keyboard can stay on it. After the last

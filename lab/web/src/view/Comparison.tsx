@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+import { count, dayAndTime } from '@console/decide/words';
+import { PlainButton } from '@console/view/PlainButton';
 import type { Compared } from '../contract/types';
-import { count, dayAndTime } from '../decide/words';
 import { DEFAULT_MESSAGES, MODES, modesOf, rows } from '../learn/comparison';
 import { errandReason } from '../learn/missions';
 import type { Learning } from '../state/learning';
 import type { Store } from '../state/store';
 import { OperationStands } from './OperationStands';
-import { PlainButton } from './Press';
 import { NumberField } from './Traffic';
 
 /** All modes under the same load and the same mishaps. The lab measures; every cell is from its last run. */

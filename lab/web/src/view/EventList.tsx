@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useRef } from 'preact/hooks';
+import { age, clockTime } from '@console/decide/words';
 import type { Happening } from '../contract/types';
 import { gravity, meaning } from '../decide/explain';
-import { age, clockTime } from '../decide/words';
 
 interface EventListProps {
   happenings: readonly Happening[];

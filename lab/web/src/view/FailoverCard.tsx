@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+import { clockTime, count, duration } from '@console/decide/words';
 import type { Failover, LabState } from '../contract/types';
 import { FIRST_ACKNOWLEDGEMENT, faultAt, firstAcknowledgement, isSameSwitch, sentence, switchOf, type Phase } from '../decide/phases';
-import { clockTime, count, duration } from '../decide/words';
 import type { Store } from '../state/store';
 import { VerifyButton } from './Verify';
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState } from 'preact/hooks';
+import { age, plural } from '@console/decide/words';
+import { PlainButton } from '@console/view/PlainButton';
 import type { FaultKind, LabState, Node } from '../contract/types';
 import { awayNodes, bringBack, heal, type Offer } from '../decide/offers';
 import { between, isBetweenTwo, settings, titleOf } from '../decide/pairs';
-import { age, plural } from '../decide/words';
 import type { Store } from '../state/store';
-import { PlainButton, Press } from './Press';
+import { Press } from './Press';
 import { NumberField } from './Traffic';
 
 /** Breaks things on purpose, one link or one node at a time, and mends them again. */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import { Mark } from '@console/view/Mark';
 import { isBug, NEW_RUN, type ClusterMission, type Mission } from '../learn/mission';
 import { MISSIONS } from '../learn/missions';
 import type { Store } from '../state/store';
 import { Comparison } from './Comparison';
-import { Mark } from './Mark';
 import { MissionPanel } from './MissionPanel';
 
 const COMPARE = 'compare';

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+import { age, bytes, heard } from '@console/decide/words';
+import { LeaderMark } from '@console/view/Mark';
 import type { Group, Node } from '../contract/types';
 import { growOffer, leadOffer, nodeOffers, type Situation } from '../decide/offers';
 import { shownLeader, isDrained, isRunning, isSilent, seat, type Seat } from '../decide/seats';
-import { age, bytes, heard } from '../decide/words';
 import type { Store } from '../state/store';
-import { LeaderMark, DrainedMark, RoleMark } from './Mark';
 import { Press } from './Press';
+import { DrainedMark, RoleMark } from './RoleMark';
 
 /** Groups by nodes: who is what, how far behind, and what can be done about it. */
 export function Matrix({ store }: { store: Store }) {

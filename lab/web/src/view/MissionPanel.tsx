@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+import { PlainButton } from '@console/view/PlainButton';
 import { bugSentences } from '../learn/bugs';
 import { isBug, type ClusterMission, type Mission } from '../learn/mission';
 import type { Note } from '../learn/notebook';
 import type { Store } from '../state/store';
 import { BugRun } from './BugRun';
 import { ClusterRun } from './ClusterRun';
-import { PlainButton } from './Press';
 
 /** One mission from the question to the places where it can be read. */
 export function MissionPanel({ store, mission }: { store: Store; mission: Mission }) {

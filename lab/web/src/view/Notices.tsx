@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+import { Confirm } from '@console/view/Confirm';
+import { PlainButton } from '@console/view/PlainButton';
 import type { Store } from '../state/store';
-import { Confirm } from './Confirm';
-import { PlainButton, Press } from './Press';
+import { Press } from './Press';
 
 /** What became of what was asked for. What is past is out of sight, unless the pointer is on it. */
 export function Notices({ store }: { store: Store }) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import { age } from '@console/decide/words';
+import { Mark } from '@console/view/Mark';
+import { PlainButton } from '@console/view/PlainButton';
 import type { Operation } from '../contract/types';
-import { age } from '../decide/words';
 import type { Store } from '../state/store';
-import { Mark } from './Mark';
-import { PlainButton } from './Press';
 
 /** How something that takes its time stands, until it is done. */
 export function OperationStands({ store, operation }: { store: Store; operation: Operation }) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import { clockTime } from '@console/decide/words';
 import { gravity, isHeadline } from '../decide/explain';
-import { clockTime } from '../decide/words';
 import type { Store } from '../state/store';
 
 const SHOWN = 7;

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useMemo } from 'preact/hooks';
+import { columns } from '@console/decide/series';
+import { bytes, count, heard } from '@console/decide/words';
+import { Chart, type Line } from '@console/view/Chart';
+import { LeaderMark } from '@console/view/Mark';
 import type { Group, Node, Replica } from '../contract/types';
 import { axis, bar, fraction, type Axis } from '../decide/axis';
+import { markers } from '../decide/markers';
 import { shownLeader, seat } from '../decide/seats';
-import { columns, markers } from '../decide/series';
-import { bytes, count, heard } from '../decide/words';
 import type { Store } from '../state/store';
-import { Chart, type Line } from './Chart';
-import { LeaderMark } from './Mark';
 
 const SHOWN_MILLIS = 10 * 60_000;
 const DASHES = [undefined, [6, 3], [2, 3], [8, 3, 2, 3], [4, 4], [1, 2]];

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useMemo, useState } from 'preact/hooks';
+import { clockTime } from '@console/decide/words';
 import type { Happening } from '../contract/types';
 import { gravity } from '../decide/explain';
 import { inOrderOfTime, timeline, within, type Lane, type LeadershipSpan, type Span } from '../decide/timeline';
-import { clockTime } from '../decide/words';
 import type { Store } from '../state/store';
 import { EventList } from './EventList';
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState } from 'preact/hooks';
-import { count } from '../decide/words';
+import { count } from '@console/decide/words';
+import { PlainButton } from '@console/view/PlainButton';
 import type { Store } from '../state/store';
-import { PlainButton } from './Press';
 
 /** The lab's own producer: a steady stream, or a number of messages at once. All go into the ledger. */
 export function Traffic({ store }: { store: Store }) {

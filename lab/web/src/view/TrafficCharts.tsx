@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useMemo } from 'preact/hooks';
-import { columns, markers } from '../decide/series';
-import { count, duration } from '../decide/words';
+import { columns } from '@console/decide/series';
+import { count, duration } from '@console/decide/words';
+import { Chart, type Line } from '@console/view/Chart';
+import { markers } from '../decide/markers';
 import type { Store } from '../state/store';
-import { Chart, type Line } from './Chart';
 
 const SHOWN_MILLIS = 5 * 60_000;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import { age, bytes, count, duration, plural } from '@console/decide/words';
+import { Mark } from '@console/view/Mark';
 import { faultAt } from '../decide/phases';
 import { worstLag } from '../decide/seats';
-import { age, bytes, count, duration, plural } from '../decide/words';
 import type { Store } from '../state/store';
-import { Mark } from './Mark';
 
 /** The sentence on top of every view, and the four numbers that are looked at most. */
 export function VerdictBar({ store }: { store: Store }) {

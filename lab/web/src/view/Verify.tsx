@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import { clockTime, count, plural } from '@console/decide/words';
+import { Mark } from '@console/view/Mark';
+import { PlainButton } from '@console/view/PlainButton';
 import type { Operation, Verification } from '../contract/types';
-import { clockTime, count, plural } from '../decide/words';
 import type { Store } from '../state/store';
-import { Mark } from './Mark';
-import { PlainButton } from './Press';
 
 /** Reads every acknowledged message back from every node, and says what is not as it was promised. */
 export function Verify({ store }: { store: Store }) {

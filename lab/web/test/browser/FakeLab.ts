@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import type { Compared, Fault, FaultKind, Group, Happening, HappeningKind, LabState, Node, Operation, Problem, Replica, Sample } from '../../src/contract/types';
+import type { Problem } from '@console/contract/console';
+import type { Compared, Fault, FaultKind, Group, Happening, HappeningKind, LabState, Node, Operation, Replica, Sample } from '../../src/contract/types';
 
 /** What was asked of the lab. */
 export interface Asked {

@@ -2,7 +2,7 @@
 import { deflateSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Members, Message, NodeSettings } from '../../src/contract/console';
+import type { Members, Message, NodeSettings } from '@console/contract/console';
 import { complaints, CONSOLE, launch, open, picture, requireAccessible } from './Chromium';
 import { FakeLab } from './FakeLab';
 

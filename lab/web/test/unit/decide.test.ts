@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 import { describe, expect, test } from 'vitest';
+import { orderedBy } from '@console/decide/order';
+import { columns } from '@console/decide/series';
+import { age, bytes, duration } from '@console/decide/words';
 import type { Failover, Happening, HappeningKind, LabState } from '../../src/contract/types';
 import { axis, bar, fraction, SMALLEST_SPAN_BYTES } from '../../src/decide/axis';
 import { HAPPENINGS_KEPT, NOTICES_KEPT, PAST_NOTICES_KEPT, SAMPLES_KEPT, withHappenings, withNotice, withOperation, withSamples } from '../../src/decide/bounded';
+import { markers } from '../../src/decide/markers';
 import { awayNodes, bringBack, growOffer, leadOffer, nodeOffers } from '../../src/decide/offers';
-import { orderedBy } from '../../src/decide/order';
 import { between, isBetweenTwo, settings, titleOf } from '../../src/decide/pairs';
 import { faultAt, firstAcknowledgement, isUnfinished, switchOf } from '../../src/decide/phases';
 import { shownLeader, seat, worstLag } from '../../src/decide/seats';
-import { columns, markers } from '../../src/decide/series';
 import { inOrderOfTime, timeline, within } from '../../src/decide/timeline';
 import { verdict } from '../../src/decide/verdict';
-import { age, bytes, duration } from '../../src/decide/words';
 import { fault, healthy, KINDS, replica } from '../browser/FakeLab';
 
 function changed(change: (state: LabState) => void): LabState {

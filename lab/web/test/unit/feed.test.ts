@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { problemOf, type Answer } from '../../src/contract/calls';
+import { problemOf, type Answer } from '@console/contract/calls';
 import { Feed, FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS, SILENCE_MILLIS, type Listener, type Source } from '../../src/contract/feed';
 import type { History } from '../../src/contract/types';
 import { healthy } from '../browser/FakeLab';

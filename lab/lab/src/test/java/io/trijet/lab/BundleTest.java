@@ -10,32 +10,27 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The committed dashboard is the one that `web` describes.
+/// Checks that the committed bundles of the console and the dashboard were built from the current sources.
 final class BundleTest {
-    /// As in `web/stamp.mjs`.
-    private static final List<String> ALONE = List.of(
-            "build",
-            "console.html",
-            "index.html",
-            "package-lock.json",
-            "package.json",
-            "stamp.mjs",
-            "tsconfig.json",
-            "vite.config.ts",
-            "vite.console.config.ts");
+    private static final Path CONSOLE = Path.of("../../node/console");
+    private static final Path DASHBOARD = Path.of("../web");
+    private static final Pattern BUILD_FILE = Pattern.compile("build|bundle|.*\\.(html|json|mjs|ts)");
+    private static final String REBUILD = "the sources have changed: run lab/web/build and commit what it writes";
 
     @Test
-    void the_bundle_was_built_from_the_present_sources() throws Exception {
-        assertThat(resource("sources.sha256").strip())
-                .as(
-                        "the dashboard's sources in lab/web have changed since its bundle was built: run lab/web/build and commit"
-                                + " what it writes")
-                .isEqualTo(hash(web()));
+    void the_console_was_built_from_the_present_sources() throws Exception {
+        var bundle = Path.of("../../node/entrance/src/main/resources/io/trijet/entrance/http/console");
+
+        assertThat(Files.readString(bundle.resolve("sources.sha256")).strip()).as(REBUILD).isEqualTo(hash(CONSOLE));
+    }
+
+    @Test
+    void the_dashboard_was_built_from_the_present_sources() throws Exception {
+        assertThat(resource("sources.sha256").strip()).as(REBUILD).isEqualTo(hash(CONSOLE, DASHBOARD));
     }
 
     @Test
@@ -50,10 +45,6 @@ final class BundleTest {
         for (var name : names) assertThat(resource(name)).isNotEmpty();
     }
 
-    private static Path web() {
-        return Objects.requireNonNull(Path.of("").toAbsolutePath().getParent()).resolve("web");
-    }
-
     private static String resource(String name) throws IOException {
         try (var stream = Lab.class.getResourceAsStream("web/" + name)) {
             assertThat(stream)
@@ -63,21 +54,27 @@ final class BundleTest {
         }
     }
 
-    /// For each file, in the order of the paths: path, line feed, text with line feeds only, zero byte.
-    private static String hash(Path web) throws Exception {
+    /// Computes the same hash as `node/console/stamp.mjs`.
+    private static String hash(Path... pages) throws Exception {
         var digest = MessageDigest.getInstance("SHA-256");
-        for (var path : sources(web)) {
-            var text = Files.readString(web.resolve(path)).replace("\r\n", "\n");
-            digest.update((path + "\n" + text + "\0").getBytes(StandardCharsets.UTF_8));
+        for (var page : pages) {
+            for (var path : sources(page)) {
+                var text = Files.readString(page.resolve(path)).replace("\r\n", "\n");
+                digest.update((path + "\n" + text + "\0").getBytes(StandardCharsets.UTF_8));
+            }
         }
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    private static List<String> sources(Path web) throws IOException {
-        try (var files = Files.walk(web.resolve("src"))) {
-            var below = files.filter(Files::isRegularFile)
-                    .map(file -> web.relativize(file).toString().replace('\\', '/'));
-            return Stream.concat(ALONE.stream(), below).sorted().toList();
+    private static List<String> sources(Path page) throws IOException {
+        try (var top = Files.list(page);
+                var below = Files.walk(page.resolve("src"))) {
+            var buildFiles = top.filter(file -> BUILD_FILE.matcher(file.getFileName().toString()).matches());
+            return Stream.concat(buildFiles, below)
+                    .filter(Files::isRegularFile)
+                    .map(file -> page.relativize(file).toString().replace('\\', '/'))
+                    .sorted()
+                    .toList();
         }
     }
 }

@@ -116,6 +116,7 @@ final class EveryTestRunsTest {
         assertThat(tests)
                 .isNotEmpty()
                 .allSatisfy(test -> assertThat(runners).contains(" " + web.relativize(test.getParent())));
+        assertThat(runners).contains(" --root ../../node/console\n");
         assertThat(read("testing/stages.sh")).contains(" lab/web/test/run\n", " lab/web/test/soak/run\n");
     }
 }

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/** Seconds, then one column per line, as the chart takes them. Null is a gap. */
+export type Columns = [number[], ...(number | null)[][]];
+
+/** Samples further apart than this have a gap between them: nobody looked. */
+const GAP_MILLIS = 3_500;
+
+export function columns<T extends { atMillis: number }>(samples: readonly T[], picks: ((sample: T) => number | null)[], gapMillis = GAP_MILLIS): Columns {
+  const seconds: number[] = [];
+  const lines: (number | null)[][] = picks.map(() => []);
+  const row = (atMillis: number, value: (line: number) => number | null): void => {
+    seconds.push(atMillis / 1000);
+    lines.forEach((line, index) => line.push(value(index)));
+  };
+  let before = Infinity;
+  for (const sample of samples) {
+    if (sample.atMillis - before > gapMillis) row(before + 1000, () => null);
+    row(sample.atMillis, (line) => picks[line]?.(sample) ?? null);
+    before = sample.atMillis;
+  }
+  return [seconds, ...lines];
+}
+
+/** A line across a chart where roles changed. */
+export interface Marker {
+  atMillis: number;
+  kind: 'role' | 'fault';
+  text: string;
+}

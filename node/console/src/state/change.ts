@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useState } from 'preact/hooks';
+import { call } from '../contract/calls';
+import type { Problem } from '../contract/console';
+import { ofNode } from './answers';
+
+/** Changes that one form asks for below `/v1/console`, one at a time. `problem` is that of the last. */
+export interface Changes {
+  isBusy: boolean;
+  problem: Problem | null;
+  /** The answer, or null if there was a problem. */
+  post: <T>(name: string, body: unknown) => Promise<T | null>;
+}
+
+export function useChanges(): Changes {
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const post = async <T>(name: string, body: unknown): Promise<T | null> => {
+    setBusy(true);
+    setProblem(null);
+    const answer = await call<T>('POST', `/v1/console/${name}`, body);
+    setBusy(false);
+    if (!answer.ok) setProblem(ofNode(answer.problem));
+    return answer.ok ? answer.body : null;
+  };
+  return { isBusy, problem, post };
+}

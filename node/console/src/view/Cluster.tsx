@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { BrokerName, Member, Members } from '../contract/console';
+import { clusterState } from '../decide/cluster';
+import { age, bytes, count } from '../decide/words';
+import type { Known } from '../state/answers';
+import { linkTo } from '../state/place';
+import { LeaderMark, Mark } from './Mark';
+import { Mirrors } from './Mirrors';
+import { Answered, Table, type Column } from './Parts';
+
+/** Who leads, who is in sync, and how each node is. */
+export function Cluster({ members }: { members: Known<Members> }) {
+  return (
+    <div class="console">
+      <Answered known={members}>
+        {(body) => (
+          <>
+            <Verdict members={body} />
+            {body.stuck.length > 0 && <Stuck groups={body.stuck} />}
+            {body.failing.length > 0 && <Failing groups={body.failing} />}
+            <section class="panel" aria-label="Broker names">
+              <h2>Broker names</h2>
+              <Table caption="Broker names" columns={groupColumns(body)} rows={body.groups} keyOf={({ group }) => group} />
+            </section>
+            <section class="panel" aria-label="Nodes">
+              <h2>Nodes</h2>
+              <Table caption="Nodes" columns={nodeColumns(body)} rows={body.members} keyOf={({ node }) => node} />
+            </section>
+            <Mirrors />
+          </>
+        )}
+      </Answered>
+    </div>
+  );
+}
+
+function Verdict({ members }: { members: Members }) {
+  const { level, word, text } = clusterState(members);
+  return (
+    <section class={`verdict ${level}`} aria-label="Verdict">
+      <p class="sentence" role="status">
+        <Mark level={level} />
+        <strong>{word}</strong>
+        <span>{text}</span>
+      </p>
+    </section>
+  );
+}
+
+function Stuck({ groups }: { groups: Members['stuck'] }) {
+  return (
+    <section class="panel" aria-label="Stuck consumer groups">
+      <h2>Stuck consumer groups</h2>
+      <p class="hint">Each group's page shows the cause. Pause or delete a group that is stopped on purpose.</p>
+      <Table
+        caption="Stuck consumer groups"
+        rows={groups}
+        keyOf={({ consumer }) => consumer}
+        columns={[
+          { title: 'consumer group', show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer}</a> },
+          { title: 'no progress for', isNumber: true, show: ({ standsMillis }) => age(standsMillis) },
+        ]}
+      />
+    </section>
+  );
+}
+
+function Failing({ groups }: { groups: Members['failing'] }) {
+  return (
+    <section class="panel" aria-label="Failing consumer groups">
+      <h2>Failing consumer groups</h2>
+      <Table
+        caption="Failing consumer groups"
+        rows={groups}
+        keyOf={({ consumer }) => consumer}
+        columns={[
+          { title: 'consumer group', show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer}</a> },
+          { title: 'failed attempts in the last minute', isNumber: true, show: ({ failed, attempts }) => `${count(failed)} of ${count(attempts)}` },
+        ]}
+      />
+    </section>
+  );
+}
+
+function groupColumns({ members }: Members): Column<BrokerName>[] {
+  return [
+    { title: 'broker name', show: ({ group }) => group },
+    { title: 'leader', show: ({ leader }) => leader ?? <strong class="alarm">no leader</strong> },
+    ...members.map(({ node }) => ({ title: node, show: (group: BrokerName) => <Replica group={group} node={node} /> })),
+  ];
+}
+
+function Replica({ group, node }: { group: BrokerName; node: string }) {
+  const replica = group.replicas.find((one) => one.node === node);
+  if (group.leader === node)
+    return (
+      <span class="role lead">
+        <LeaderMark /> leads
+      </span>
+    );
+  if (replica === undefined || replica.inSync === null) return <span class="facts">not known</span>;
+  return (
+    <>
+      {replica.inSync ? 'in sync' : <strong class="alarm">not in sync</strong>}
+      {replica.lagBytes !== null && replica.lagBytes > 0 && <span class="facts"> {bytes(replica.lagBytes)} behind</span>}
+    </>
+  );
+}
+
+function nodeColumns({ groups }: Members): Column<Member>[] {
+  return [
+    { title: 'node', show: ({ node }) => node },
+    { title: 'state', show: (member) => <State member={member} /> },
+    { title: 'leads', show: ({ node }) => groups.filter(({ leader }) => leader === node).map(({ group }) => group).join(', ') || '–' },
+    { title: 'uptime', show: ({ startedAtMillis }) => (startedAtMillis === null ? 'not known' : age(Date.now() - startedAtMillis)) },
+    { title: 'disk used', isNumber: true, show: ({ diskUsed }) => known(diskUsed, (share) => `${Math.round(share * 100)} %`) },
+    { title: 'messages in', isNumber: true, show: ({ messagesInPerSecond }) => known(messagesInPerSecond, (rate) => `${count(rate)}/s`) },
+    { title: 'messages out', isNumber: true, show: ({ messagesOutPerSecond }) => known(messagesOutPerSecond, (rate) => `${count(rate)}/s`) },
+  ];
+}
+
+function known(value: number | null, words: (value: number) => string) {
+  return value === null ? 'not known' : words(value);
+}
+
+function State({ member }: { member: Member }) {
+  if (member.answers) return <span class="fine">responds</span>;
+  return <strong class="alarm">does not respond{member.silentMillis > 0 && `, silent for ${age(member.silentMillis)}`}</strong>;
+}
