@@ -25,7 +25,9 @@ final class BundleTest {
     void the_console_was_built_from_the_present_sources() throws Exception {
         var bundle = Path.of("../../node/entrance/src/main/resources/io/trijet/entrance/http/console");
 
-        assertThat(Files.readString(bundle.resolve("sources.sha256")).strip()).as(REBUILD).isEqualTo(hash(CONSOLE));
+        assertThat(Files.readString(bundle.resolve("sources.sha256")).strip())
+                .as(REBUILD)
+                .isEqualTo(hash(CONSOLE));
     }
 
     @Test
@@ -69,7 +71,8 @@ final class BundleTest {
     private static List<String> sources(Path page) throws IOException {
         try (var top = Files.list(page);
                 var below = Files.walk(page.resolve("src"))) {
-            var buildFiles = top.filter(file -> BUILD_FILE.matcher(file.getFileName().toString()).matches());
+            var buildFiles = top.filter(
+                    file -> BUILD_FILE.matcher(file.getFileName().toString()).matches());
             return Stream.concat(buildFiles, below)
                     .filter(Files::isRegularFile)
                     .map(file -> page.relativize(file).toString().replace('\\', '/'))

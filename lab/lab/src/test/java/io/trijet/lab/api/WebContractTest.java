@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /// Compares the types by which the pages read answers with the records that nodes and lab write.
 final class WebContractTest {
-    private static final List<Path> CONTRACTS = List.of(Path.of("../../node/console/src/contract/console.ts"), Path.of("../web/src/contract/types.ts"));
+    private static final List<Path> CONTRACTS =
+            List.of(Path.of("../../node/console/src/contract/console.ts"), Path.of("../web/src/contract/types.ts"));
     private static final Pattern INTERFACE =
             Pattern.compile("(?s)export interface (\\w+)(?: extends (\\w+))? \\{\\n(.*?)\\n\\}");
     private static final Pattern FIELD = Pattern.compile("(\\w+)\\??: ((?:[^;{]|\\{[^}]*\\})+);");
@@ -76,8 +77,8 @@ final class WebContractTest {
     @Test
     void the_pages_read_only_fields_that_answers_have() throws IOException {
         for (var file : CONTRACTS) {
-            var found = INTERFACE.matcher(
-                    COMMENT.matcher(Files.readString(file)).replaceAll(""));
+            var found =
+                    INTERFACE.matcher(COMMENT.matcher(Files.readString(file)).replaceAll(""));
             while (found.find())
                 interfaces.put(found.group(1), interfaces.getOrDefault(found.group(2), "") + found.group(3));
         }
