@@ -14,7 +14,7 @@ import java.util.List;
 ///
 /// Text form: JSON, with only the settings that differ from the defaults.
 record AgreedSettings(long version, GroupConfig settings) {
-    /// A missing or malformed record stands for the defaults.
+    /// Parses the text form. Returns the default settings if the text is empty or malformed.
     static AgreedSettings parse(String group, String text) {
         var defaults = GroupConfig.named(group);
         try {
@@ -34,13 +34,13 @@ record AgreedSettings(long version, GroupConfig settings) {
                 .build());
     }
 
-    /// The destination's settings with the source's changes, except where the destination has its own.
+    /// Returns the source's settings, except those that were changed at the destination.
     GroupConfig merged(GroupConfig source, GroupConfig destination) {
         var own = differing(destination, settings);
         return source.with(new JsonObject(own));
     }
 
-    /// With the values that the source has in common with every broker name of the destination.
+    /// Returns this record with the values that the source now shares with every broker name of the destination.
     AgreedSettings updated(GroupConfig source, Collection<GroupConfig> destination) {
         var common = new ArrayList<>(source.toJson().members());
         for (var config : destination) common.retainAll(config.toJson().members());
@@ -48,7 +48,7 @@ record AgreedSettings(long version, GroupConfig settings) {
         return next.equals(settings) ? this : new AgreedSettings(version + 1, next);
     }
 
-    /// The settings of `config` that have another value in `other`.
+    /// Returns the settings of `config` that have a different value in `other`.
     static List<JsonObject.Member> differing(GroupConfig config, GroupConfig other) {
         var members = new ArrayList<>(config.toJson().members());
         members.removeAll(other.toJson().members());

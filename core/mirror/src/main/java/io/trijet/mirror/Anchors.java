@@ -29,7 +29,8 @@ record Anchors(Optional<MirroredPlace> lastCopy, SortedMap<String, QueueScan.Ent
         return new Anchors(lastCopy, newest);
     }
 
-    /// The copy was stored after all of these, so it replaces those on its broker name.
+    /// Returns the anchors after a new copy was stored. The copy is newer than every anchor, so it replaces the
+    /// anchor on its broker name.
     Anchors after(MirroredPlace copy) {
         var others = new TreeMap<>(originals);
         others.remove(copy.brokerName());

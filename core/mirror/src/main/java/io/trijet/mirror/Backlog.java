@@ -10,13 +10,14 @@ import java.util.function.LongSupplier;
 /// The backlog of one queue: the messages not yet copied. It is fetched from the source for each report, so that an
 /// unresponsive link shows as unknown and not as zero.
 final class Backlog {
-    /// `waiting` is -1 if it is not known. `behindMillis` is the age of the oldest message that waits; while that is
-    /// not known, it goes on growing from when it last was.
+    /// The size and age of a backlog. `waiting` is the number of messages, or -1 if unknown. `behindMillis` is the
+    /// age of the oldest one; while it cannot be measured, it grows from the last measured value.
     record Lag(long waiting, long behindMillis) {}
 
     private final MirrorParts parts;
     private final MessageQueue from;
-    /// No message that waits was stored earlier, unless it waited before the mirror started.
+    /// A lower bound on the store time of uncopied messages. It may be too high for messages that predate the
+    /// mirror's start.
     private long oldestMillis;
 
     Backlog(MirrorParts parts, MessageQueue from) {
@@ -25,13 +26,13 @@ final class Backlog {
         oldestMillis = parts.timer().wallMillis();
     }
 
-    /// `next` gives the first offset that is not copied; negative while that is not known.
+    /// Measures the backlog. `next` supplies the first uncopied offset, or a negative value while that is unknown.
     CompletableFuture<Lag> measure(LongSupplier next) {
         long askedMillis = parts.timer().wallMillis();
         long before = next.getAsLong();
         var known = parts.source().end(from).thenCompose(end -> {
             long offset = next.getAsLong();
-            // Above the end, the source has lost messages that were copied, and may have others there.
+            // If the offset exceeds the end, the source has lost copied messages and may have reused their offsets.
             if (offset < 0 || before > end) return completedFuture(-1L);
             if (offset >= end) {
                 oldestMillis = askedMillis;

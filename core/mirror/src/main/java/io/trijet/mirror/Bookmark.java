@@ -10,12 +10,12 @@ import io.trijet.protocol.message.StoredMessage;
 record Bookmark(long nextOffset, long lastMillis, Anchors anchors) {
     private static final long NO_MESSAGE = -1;
 
-    /// The source has no message before this offset.
+    /// Returns the bookmark of a source queue that has no message before `begin`.
     static Bookmark at(long begin) {
         return new Bookmark(begin, NO_MESSAGE, Anchors.NONE);
     }
 
-    /// The source has no messages from here up to that offset.
+    /// Returns this bookmark advanced to `offset`, across a range in which the source has no messages.
     Bookmark skippedTo(long offset) {
         return offset > nextOffset ? new Bookmark(offset, NO_MESSAGE, anchors) : this;
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 final class BookmarkStore {
     private static final String NAMESPACE_PREFIX = "TRIJET_MIRROR_BOOKMARKS_";
     private static final int QUEUES_PER_ENTRY = 32;
-    /// A tenth of the default `max-key-values`.
+    /// The maximum number of key-value entries that one mirror stores: a tenth of the default `max-key-values`.
     private static final int MAX_ENTRIES = 1_000;
 
     private final SiteTable table;
@@ -59,7 +59,8 @@ final class BookmarkStore {
         return Steps.orElse(written.thenAccept(_ -> {}), _ -> Steps.done());
     }
 
-    /// Omits the entry of a queue that has no bookmark yet: that queue still needs the stored one.
+    /// Encodes the bookmarks as key-value entries. Omits an entry if one of its queues has no bookmark yet, because
+    /// that queue still needs the stored one.
     private static Map<String, String> values(SortedMap<MessageQueue, Optional<Bookmark>> bookmarks) {
         var values = new TreeMap<String, String>();
         var pending = new TreeSet<String>();

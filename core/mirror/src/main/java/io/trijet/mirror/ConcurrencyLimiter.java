@@ -30,7 +30,8 @@ final class ConcurrencyLimiter {
         return result;
     }
 
-    /// In a loop, as work may end at once.
+    /// Starts waiting tasks while permits are free. Loops instead of recursing, because a task may complete
+    /// immediately.
     private void pass() {
         if (isPassing) return;
         isPassing = true;

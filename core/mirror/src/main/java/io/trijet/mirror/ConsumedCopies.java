@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 /// made of a message sent to the destination. Queried in the order of the destination's queue. An instance covers one
 /// group, one destination queue, and one source queue into which that queue may be mirrored.
 final class ConsumedCopies {
-    /// That queue of the source as it is now. The group has consumed all before `consumedEnd`. No message before
-    /// `offsetAt` a time was stored then or later.
+    /// The current state of the source queue. The group has consumed all messages before `consumedEnd`. `offsetAt`
+    /// maps a time to an offset before which all messages were stored earlier.
     record Origin(QueueScan queue, long consumedEnd, LongFunction<CompletableFuture<Long>> offsetAt) {}
 
     private final Predicate<CopyMark> isOfDestination;
-    /// The offset of the last original that was queried, and the offset below which its copy is known not to be.
+    /// The offset of the last original that was queried. Its copy is not below `searchedTo` in the source queue.
     private long asked = Long.MAX_VALUE;
 
     private long searchedTo;

@@ -13,14 +13,17 @@ import java.util.concurrent.CompletableFuture;
 /// The messages do not distinguish a rebuilt site from a third site. So a copy goes back only if its mirror has
 /// recorded the destination as its source (`PairRegistry`), or if the operator names that mirror.
 final class CopyBackRule {
-    /// A mirror may record its source later, as after an upgrade.
+    /// The interval between lookups of a mirror's source, which that mirror may record later, such as after an
+    /// upgrade.
     private static final long ASKS_AGAIN_NANOS = Duration.ofMinutes(5).toNanos();
-    /// Their names come from the properties of messages.
+    /// The maximum number of inbound mirrors that are remembered. Their names come from untrusted message
+    /// properties.
     private static final int MAX_MIRRORS = 16;
-    /// In a chain of mirrors the count grows forever.
+    /// The factor by which the count of skipped copies must grow before it is reported again. In a chain of mirrors
+    /// it grows forever.
     private static final int REPORTS_AT_FACTOR = 10;
 
-    /// What is known about a mirror into the source.
+    /// The cached state of a mirror that copies into the source.
     private static final class Inbound {
         private boolean isFromDestination;
         private long askedNanos;
@@ -43,7 +46,7 @@ final class CopyBackRule {
         return named.filter(names -> names.matches(mirror)).isPresent();
     }
 
-    /// True if its copies are skipped without a lookup.
+    /// Returns true if the copies that this mirror created are skipped without a lookup.
     boolean ignores(String mirror) {
         return known(mirror).equals(Optional.of(false));
     }
@@ -55,7 +58,8 @@ final class CopyBackRule {
                 .map(one -> one.isFromDestination);
     }
 
-    /// For a copy whose original the destination lacks.
+    /// Returns whether a copy created by this mirror may be copied back, given that the destination lacks its
+    /// original.
     CompletableFuture<Boolean> permits(String mirror) {
         var known = known(mirror);
         if (known.isPresent()) return completedFuture(known.get());
@@ -78,7 +82,8 @@ final class CopyBackRule {
         if (inbound != null) inbound.skippedCount++;
     }
 
-    /// The count is an upper bound: the destination may have some originals, and a failure repeats a selection.
+    /// Warns about skipped copies. The count is an upper bound: the destination may have some originals, and a
+    /// selection is repeated after a failure.
     void report(boolean isLast) {
         mirrors.forEach((mirror, inbound) -> {
             if (inbound.skippedCount <= inbound.reportedCount * (isLast ? 1 : REPORTS_AT_FACTOR)) return;

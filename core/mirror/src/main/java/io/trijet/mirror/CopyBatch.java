@@ -21,14 +21,14 @@ import java.util.zip.InflaterInputStream;
 /// left unchanged. Otherwise those compressed with zlib, the clients' default, are decompressed, so that a mix of small
 /// and large messages is not sent one by one.
 record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int sysFlag) {
-    /// Brokers take 4 MiB by default.
+    /// The maximum size of a batch of several messages. Brokers accept 4 MiB by default.
     static final int MAX_BYTES = 1 << 20;
 
     private static final int COMPRESSION = MessageSysFlag.COMPRESSED | MessageSysFlag.COMPRESSION_MASK;
-    /// Version 4 clients name no type.
+    /// The flags that indicate zlib compression. Version 4 clients do not set a compression type.
     private static final Set<Integer> ZLIB = Set.of(MessageSysFlag.COMPRESSED, MessageSysFlag.COMPRESSED | 3 << 8);
 
-    /// Of the first of these, and of as many after it as go with it.
+    /// Returns the longest prefix of `waiting` that fits one batch, with at least one message.
     static CopyBatch of(List<StoredMessage> waiting, Function<StoredMessage, Provenance> provenance) {
         boolean isMixed =
                 waiting.stream().map(CopyBatch::compression).distinct().count() > 1;
@@ -56,7 +56,8 @@ record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int 
         return (message.sysFlag() & MessageSysFlag.COMPRESSED) == 0 ? 0 : message.sysFlag() & COMPRESSION;
     }
 
-    /// Empty if it is no zlib after all, or would be larger than a batch.
+    /// Decompresses a body. Returns empty if it is not valid zlib data, or if the result is empty or larger than a
+    /// batch.
     private static Optional<MemorySegment> unpacked(MemorySegment body) {
         try (var in = new InflaterInputStream(new ByteArrayInputStream(body.toArray(ValueLayout.JAVA_BYTE)))) {
             var plain = in.readNBytes(MAX_BYTES + 1);

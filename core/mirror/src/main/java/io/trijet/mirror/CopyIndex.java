@@ -30,7 +30,7 @@ final class CopyIndex {
     void add(long offset, CopyMark mark) {
         var there = at(offset);
         if (there.isPresent() && there.get().at(offset).equals(mark)) return;
-        // The queue has lost its end, or was made anew.
+        // Another message is cached at this offset, so the queue was truncated or recreated.
         if (there.isPresent()) clear();
         var before = at(offset - 1).filter(run -> run.at(offset).equals(mark));
         var run = before.orElse(new Run(offset, offset, mark));
@@ -38,7 +38,7 @@ final class CopyIndex {
         if (runs.size() > maxRuns) runs.pollFirstEntry();
     }
 
-    /// The history of the queue, or of a queue that is copied into it, may have changed.
+    /// Evicts all entries. Called when the history of the queue, or of one of its source queues, may have changed.
     void clear() {
         runs.clear();
         clearCount++;

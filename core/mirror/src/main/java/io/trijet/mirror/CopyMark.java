@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 /// The location of a mirrored message in its source cluster, stored as a property of the copy. `mirror` is the name of
 /// the mirror that copied it. Pure.
 record CopyMark(String mirror, String brokerName, int queueId, long offset) {
-    /// The source location of a copy.
+    /// The property that holds the source location of a copy.
     static final String PLACE = "MIRRORED_FROM";
-    /// The copy's topic. An application may pass all properties on to a message of another topic, which is not a
-    /// copy.
+    /// The property that holds the copy's topic. An application may pass all properties on to a message of another
+    /// topic, which is not a copy.
     static final String TOPIC = "MIRRORED_TOPIC";
     static final String MIRROR_NAME = "[A-Za-z0-9_-]{1,64}";
     private static final String SEPARATOR = "/";
     private static final Pattern TEXT =
             Pattern.compile("(" + MIRROR_NAME + ")/([^/]{1,255})/([0-9]{1,9})/([0-9]{1,18})");
 
-    /// Empty for a message that is not a copy.
+    /// Returns the mark of a message, or empty if the message is not a copy.
     static Optional<CopyMark> of(StoredMessage message) {
         var properties = message.properties();
         return properties
@@ -35,7 +35,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
                         Long.parseLong(parts.group(4))));
     }
 
-    /// Whether the original lies in that queue, and the same mirror copied it.
+    /// Returns whether the given mirror copied the message from the given queue.
     boolean isFrom(String mirror, MessageQueue queue) {
         return this.mirror.equals(mirror) && names(queue);
     }
@@ -44,7 +44,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
         return brokerName.equals(queue.brokerName()) && queueId == queue.queueId();
     }
 
-    /// The mark of the copy of the message `count` offsets later.
+    /// Returns the mark for the source message that is `count` offsets later.
     CopyMark plus(long count) {
         return new CopyMark(mirror, brokerName, queueId, offset + count);
     }

@@ -14,10 +14,11 @@ final class CopyProperties {
     /// Set on a copy whose properties exceeded the size limit with the mark added: the number of largest properties
     /// that were dropped.
     static final String LEFT_OUT = "MIRRORED_LEFT_OUT";
-    /// Leaves room for what the destination adds.
+    /// The maximum size of a copy's properties, leaving room for those that the destination adds.
     static final int MAX_BYTES = MessageProperties.MAX_BYTES - 256;
 
-    /// What brokers and clients note about the original: a delay, for example, is over (RocketMQ: `MessageConst`).
+    /// The system properties that apply only to the original and are not copied, such as a delay that has elapsed
+    /// (RocketMQ: `MessageConst`).
     private static final Set<String> OF_THE_ORIGINAL = Set.of("""
 1ST_POP_TIME ARRIVE_TIME BORN_TIMESTAMP BUYER_ID CLUSTER CONSUME_START_TIME CORRECTION_FLAG CORRELATION_ID
 DELAY DLQ_ORIGIN_MESSAGE_ID DLQ_ORIGIN_TOPIC DUP_INFO EXTEND_UNIQ_INFO INNER_MULTI_DISPATCH

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletableFuture;
 /// Selects, among consecutive messages of a source queue, those that the destination needs: all except the copies whose
 /// originals it has, or has deleted, and those that the `CopyBackRule` excludes. One instance per selection.
 final class CopySelection {
-    /// `wanted` are the source's messages by offset. `held` are originals at the destination, whose presence proves
-    /// that of the others. `excluded` has the mirror of each copy that the rule excludes.
+    /// The result of a selection. `wanted` holds the messages to copy, by offset. `held` holds originals found at
+    /// the destination, which prove that it has those of all skipped copies. `excluded` names the mirror of each
+    /// copy that the rule excludes.
     record Selected(SortedMap<Long, QueueScan.Entry> wanted, List<QueueScan.Entry> held, List<String> excluded) {}
 
     /// A queue that a mirror has read.
@@ -58,7 +59,8 @@ final class CopySelection {
                 provenance(copy).mark().mirror(), provenance(copy).original().queue(topic));
     }
 
-    /// Whether the originals were stored too close together for the queue's history to have changed between them.
+    /// Returns whether two originals were stored so close in time that their queue cannot have lost data in
+    /// between.
     private static boolean continues(Provenance earlier, Provenance later) {
         long gapMillis = later.originalMillis() - earlier.originalMillis();
         return later.mark().offset() > earlier.mark().offset()
@@ -66,7 +68,8 @@ final class CopySelection {
                 && gapMillis < MirrorParts.HISTORY_CHANGE.toMillis();
     }
 
-    /// A site that has never lost the last original of a run has lost none of them, so a busy queue is not read back.
+    /// Selects from a run of copies, checking the last one first. A site that still has the last original of a run
+    /// has lost none of them, so a busy queue is not read back.
     private CompletableFuture<Void> judgeRun(List<QueueScan.Entry> run) {
         var last = provenance(run.getLast());
         if (rule.ignores(last.mark().mirror())) return Steps.inTurn(run, this::judge);
@@ -88,7 +91,8 @@ final class CopySelection {
         });
     }
 
-    /// Unless the original `isLost`, retention or an operator has deleted it.
+    /// Decides whether to copy back a message whose original the destination lacks. `isLost` is false if retention
+    /// or an operator has deleted the original.
     private CompletableFuture<Void> judgeAbsent(QueueScan.Entry copy, boolean isLost) {
         var mirror = origin(copy).mirror;
         return hasAny(provenance(copy).earlier()).thenCompose(isThere -> {

@@ -29,11 +29,13 @@ import java.util.stream.IntStream;
 /// Progress is an offset on the old broker, committed only after the messages before it were acknowledged. So a pass
 /// can be repeated, and one that is interrupted leaves at most `PAGE_MESSAGES` messages to be copied twice.
 public final class DeadLetterCopier {
-    /// Its offsets are the progress. Brokers create a group with this prefix whatever their settings.
+    /// The consumer group whose offsets record the progress. Brokers create a group with this prefix even if
+    /// automatic creation is disabled.
     public static final String GROUP = "CID_RMQ_SYS_TRIJET_TAKEOVER";
 
     private static final Tunable PAGE_MESSAGES = new Tunable("DeadLetterCopier.PAGE_MESSAGES", 32, 1);
-    /// With these properties a copy would wait for its delivery time or its transaction again, or be rejected.
+    /// The properties that are removed from a copy, which would otherwise wait for its delivery time or transaction
+    /// again, or be rejected.
     private static final List<String> OVER = List.of(
             PropertyNames.DELAY_LEVEL,
             PropertyNames.TIMER_DELAY_SECONDS,
@@ -55,7 +57,8 @@ public final class DeadLetterCopier {
     /// The new cluster's topics when the pass began, by name and broker name.
     private final Map<String, Map<String, TopicConfig>> existing = new TreeMap<>();
 
-    /// The name servers of `old` may also list the broker names of `own`, which are `ours`.
+    /// Creates a copier from cluster `old` to cluster `own`. `ours` holds the broker names of `own`, which the name
+    /// servers of `old` may list too.
     public DeadLetterCopier(
             MirrorSite old,
             MirrorSite own,
@@ -100,13 +103,14 @@ public final class DeadLetterCopier {
                 }));
     }
 
-    /// The first offset to copy, given that of `GROUP`. One beyond the end shows that the queue has lost messages, so
-    /// any of its offsets may have been reused.
+    /// Returns the first offset to copy, given the committed offset of `GROUP`. A committed offset beyond the end
+    /// shows that the queue has lost messages, so any of its offsets may have been reused.
     public static long firstUncopied(long committed, long minOffset, long maxOffset) {
         return committed > maxOffset ? minOffset : Math.max(minOffset, committed);
     }
 
-    /// An offset beyond the end is reset at once, because new messages would hide the loss from a later pass.
+    /// Returns the range of offsets still to copy. Resets a committed offset beyond the end immediately, because
+    /// new messages would hide the loss from a later pass.
     private CompletableFuture<SiteQueues.Extent> uncopied(MessageQueue queue) {
         return old.committed(GROUP, queue)
                 .thenCompose(committed -> old.extent(queue).thenCompose(extent -> {
@@ -116,7 +120,8 @@ public final class DeadLetterCopier {
                 }));
     }
 
-    /// Returns the queue for the copies. Early versions of RocketMQ make dead-letter topics unreadable.
+    /// Creates the destination topic if necessary, and returns the queue for the copies. Also makes the source
+    /// topic readable, which it is not in early versions of RocketMQ.
     private CompletableFuture<MessageQueue> prepare(String broker, TopicConfig topic) {
         var readable = Permission.isReadable(topic.permission())
                 ? completedFuture(true)

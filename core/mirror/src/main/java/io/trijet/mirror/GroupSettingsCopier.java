@@ -40,7 +40,8 @@ final class GroupSettingsCopier {
         destination = new SiteCatalog(parts.destination().calls());
     }
 
-    /// A value counts as agreed only once it was read back, because old brokers ignore some settings.
+    /// Copies changed settings of the given source groups. A value counts as agreed only after it was read back,
+    /// because old brokers ignore some settings.
     CompletableFuture<Void> copy(List<GroupConfig> groups) {
         var names = groups.stream().map(GroupConfig::name).collect(Collectors.toSet());
         handled.keySet().retainAll(names);
@@ -65,7 +66,7 @@ final class GroupSettingsCopier {
                         .toList());
     }
 
-    /// False if nothing is new.
+    /// Handles the groups whose settings have changed at either site. Returns false if there are none.
     private CompletableFuture<Boolean> follow(List<Sides> all) {
         var changed = all.stream()
                 .filter(sides -> !sides.equals(handled.get(sides.group())))
@@ -103,7 +104,8 @@ final class GroupSettingsCopier {
                 });
     }
 
-    /// False if the changes must wait for the group's consumers to leave.
+    /// Applies the source's changes at the destination. Returns false if they must wait for the group's consumers
+    /// to leave.
     private CompletableFuture<Boolean> apply(Sides sides, AgreedSettings base) {
         var behind = sides.destination.entrySet().stream()
                 .filter(broker -> !base.merged(sides.source, broker.getValue()).equals(broker.getValue()))

@@ -14,14 +14,16 @@ import java.util.concurrent.CompletableFuture;
 /// recovery, a rebuilt site and a recreated topic on any broker.
 final class HistoryCheck {
     private static final long IDLE_NANOS = Duration.ofSeconds(10).toNanos();
-    /// A check reads messages back. An idle queue spends about 4 KB/s on that at most.
+    /// The delay between checks of an idle queue, per byte that a check reads. It limits that traffic to about 4
+    /// KB/s.
     private static final long IDLE_NANOS_PER_BYTE = 250_000;
 
     private final MirrorParts parts;
     private final MessageQueue from;
-    /// When the last successful check of the destination began.
+    /// The start time of the last successful check of the destination.
     private long checkedNanos;
-    /// A check that began before this grew saw earlier anchors, so its result is not reused.
+    /// The number of calls to `backdate`. A check during which it grows saw outdated anchors, so its result is not
+    /// cached.
     private long backdateCount;
 
     private long checkedBytes;
@@ -41,12 +43,13 @@ final class HistoryCheck {
         return parts.timer().nanos() - checkedNanos;
     }
 
-    /// Makes the next check ask the destination.
+    /// Discards the cached result, so that the next check queries the destination.
     void expire() {
         checkedNanos = parts.timer().nanos() - MirrorParts.HISTORY_CHANGE.toNanos();
     }
 
-    /// A later check does not cover anchors that were found from this time on, and added after it.
+    /// Moves the time of the last check back to `nanos`. Called when anchors that were seen at that time are added,
+    /// because the last check did not cover them.
     void backdate(long nanos) {
         backdateCount++;
         if (nanos - checkedNanos < 0) checkedNanos = nanos;
@@ -59,7 +62,7 @@ final class HistoryCheck {
         });
     }
 
-    /// Whether a bookmark has failed because a message was lost, rather than deleted.
+    /// Returns whether a check has failed because a message was lost, rather than deleted.
     boolean hasSeenLoss() {
         return hasSeenLoss;
     }
@@ -78,8 +81,9 @@ final class HistoryCheck {
                 .find(from, bookmark.nextOffset() - 1, entry -> entry.storedMillis() == bookmark.lastMillis());
     }
 
-    /// The destination is far away, so a result is reused for as long as a change takes at least. A deleted anchor
-    /// proves nothing, which matters only while the source has messages to copy again.
+    /// Returns whether the destination still has the bookmark's anchors. To save round trips, a success is cached
+    /// for the minimum duration of a data loss (`HISTORY_CHANGE`). A deleted anchor proves nothing, so it fails the
+    /// check while the source has messages to copy again.
     CompletableFuture<Boolean> holdsAtDestination(Bookmark bookmark) {
         if (ageNanos() < MirrorParts.HISTORY_CHANGE.toNanos()) return completedFuture(true);
         long beganNanos = parts.timer().nanos();
@@ -102,8 +106,8 @@ final class HistoryCheck {
                 });
     }
 
-    /// The bookmark after a copy that was read at the destination. Empty if the source has lost its original, or the
-    /// destination one of its anchors.
+    /// Returns the bookmark that follows a copy read at the destination. Returns empty if the source has lost the
+    /// original, or the destination one of the copy's anchors.
     CompletableFuture<Optional<Bookmark>> after(QueueScan.Entry copy) {
         var provenance = copy.provenance().orElseThrow();
         return lookUp(new StoredBookmark(
@@ -112,7 +116,8 @@ final class HistoryCheck {
                         found.map(bookmark -> bookmark.with(bookmark.anchors().after(copy.place()))));
     }
 
-    /// Empty if a site has lost its evidence, which counts for `hasSeenLoss`.
+    /// Verifies a stored bookmark at both sites. Returns empty, and sets `hasSeenLoss`, if a site has lost a
+    /// message that the bookmark refers to.
     CompletableFuture<Optional<Bookmark>> verify(StoredBookmark stored) {
         return lookUp(stored).thenApply(found -> {
             hasSeenLoss |= found.isEmpty();

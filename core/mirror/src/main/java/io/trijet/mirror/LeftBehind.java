@@ -22,7 +22,8 @@ import java.util.function.ToLongFunction;
 /// letters, delayed messages and undecided transactions. If the source cannot count them, the warning says so.
 final class LeftBehind {
     private final MirrorParts parts;
-    /// A broker may not respond to a request that it does not know.
+    /// Whether a request for accounts got no response, after which no more are sent. A broker may ignore a request
+    /// code that it does not know.
     private boolean isSourceSilent;
 
     LeftBehind(MirrorParts parts) {
@@ -38,7 +39,8 @@ final class LeftBehind {
                 }));
     }
 
-    /// A popped message is retried in its own queue, and the translated offset stays before it.
+    /// Warns about a group's retries and dead letters. POP retries are not counted: they stay in their own queue,
+    /// and the translated offset stays before them.
     CompletableFuture<Void> ofGroup(
             String group, Set<String> topics, Map<MessageQueue, ConsumeStats.Progress> progress) {
         boolean hasOffsets = progress.keySet().stream().anyMatch(queue -> topics.contains(queue.topic()));
@@ -75,7 +77,7 @@ final class LeftBehind {
         return completedFuture(Optional.empty());
     }
 
-    /// Those of all broker names; empty unless all report them.
+    /// Returns the accounts of a topic or group on all broker names, or empty if one of them does not report any.
     private CompletableFuture<Optional<List<Account>>> accounts(String field, String name) {
         var source = new SiteCatalog(parts.source().calls());
         return source.onEach(broker -> isSourceSilent

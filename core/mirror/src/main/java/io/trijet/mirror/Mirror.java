@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// Continuously copies one cluster's topics to another. It is stateless: everything that a restart needs is stored in
 /// the two clusters.
 public final class Mirror {
-    /// So many queues hold messages at a time, each about 1 MiB.
+    /// The maximum number of queues that buffer messages at the same time, about 1 MiB each.
     private static final Tunable QUEUES_AT_ONCE = new Tunable("Mirror.QUEUES_AT_ONCE", 64, 1);
     private static final int INTERVALS_BETWEEN_LOOKS = 3;
     private static final int INTERVALS_BETWEEN_BOOKMARKS = 6;
@@ -53,11 +53,11 @@ public final class Mirror {
 
     /// Receives status reports and notices.
     public interface Listener {
-        /// What an operator should know.
+        /// Receives a notice or warning for the operator.
         void note(String text);
 
-        /// Every queue of the source. Whatever was acknowledged there before `askedNanos` is copied or counted as
-        /// waiting, unless the number is unknown.
+        /// Receives the status of every source queue. Every message acknowledged there before `askedNanos` is
+        /// copied or counted as waiting, unless the count is unknown.
         void report(long askedNanos, List<QueueStatus> queues);
     }
 
@@ -70,7 +70,7 @@ public final class Mirror {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final long startedMillis;
     private final ConcurrencyLimiter turns;
-    /// Rounds that change something take turns.
+    /// Serializes the rounds that discover and create topics; `translating` serializes those that copy offsets.
     private final ConcurrencyLimiter looking = new ConcurrencyLimiter(1);
     private final ConcurrencyLimiter translating = new ConcurrencyLimiter(1);
 
@@ -106,14 +106,15 @@ public final class Mirror {
         progress = new ProgressCopier(parts, NamePattern.of(options.groups));
     }
 
-    /// Never succeeds. It fails with a `SiteException` if it cannot begin, and with any other exception that it meets.
+    /// Runs the mirror indefinitely. The result fails with a `SiteException` if the mirror cannot start, or with
+    /// any unexpected exception.
     public CompletableFuture<Void> run() {
         supervise(begin());
         return end;
     }
 
-    /// Succeeds when the source has nothing that is not copied, and the groups' progress is safe at the destination. It
-    /// fails with a `SiteException` if that progress cannot be copied: nobody does it later.
+    /// Runs the mirror until all messages are copied and the groups' offsets are committed at the destination.
+    /// Fails with a `SiteException` if offsets cannot be copied, because no later round would retry.
     public CompletableFuture<Void> runOnce() {
         supervise(begin().thenCompose(_ -> Steps.until(this::caughtUp))
                 .thenCompose(this::finish)
@@ -123,7 +124,7 @@ public final class Mirror {
         return end;
     }
 
-    /// Fails if a site has lost messages since the copiers caught up.
+    /// Copies the groups' offsets a last time. Fails if a site has lost messages since the copiers caught up.
     private CompletableFuture<Void> finish(long changes) {
         return Steps.patiently(timer, () -> copyProgress(true))
                 .thenCompose(_ ->
@@ -159,7 +160,8 @@ public final class Mirror {
         });
     }
 
-    /// A cluster that cannot be asked now is asked again later: copying goes on.
+    /// Runs `work` periodically. A failed request is reported and retried in the next period, while copying
+    /// continues.
     private void every(long nanos, Supplier<CompletableFuture<Void>> work) {
         supervise(Steps.during(
                 () -> !end.isDone(),
@@ -180,7 +182,8 @@ public final class Mirror {
         return translating.take(() -> progress.copy(watch.topics(), isLast));
     }
 
-    /// Commits first: a stored bookmark that shows a loss is needed until the committed offset has moved back.
+    /// Commits the copiers' offsets and then stores their bookmarks. The order matters: a stored bookmark that
+    /// reveals a loss is needed until the committed offset has moved back.
     private CompletableFuture<Void> saveBookmarks() {
         var all = new TreeMap<MessageQueue, Optional<Bookmark>>();
         for (var topic : watch.topics()) topic.copiers().forEach((queue, copier) -> all.put(queue, copier.bookmark()));
@@ -193,7 +196,8 @@ public final class Mirror {
                 .toList();
     }
 
-    /// It looks once more, for queues that have come meanwhile. The result is the `changeCount` for which it holds.
+    /// Checks whether all queues are fully copied, including queues that were added meanwhile. If so, returns the
+    /// `changeCount` at that time.
     private CompletableFuture<Optional<Long>> caughtUp() {
         return timer.after(POLL_NANOS).thenCompose(_ -> {
             if (!copiers().stream().allMatch(QueueCopier::isIdle)) return completedFuture(Optional.empty());

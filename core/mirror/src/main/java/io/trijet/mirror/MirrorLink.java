@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 
 /// The connections of a mirror to the nodes of one cluster.
 public interface MirrorLink {
-    /// A request with its time-out.
+    /// A request with its timeout.
     record Call(int code, Fields fields, MemorySegment body, long timeoutNanos) {}
 
-    /// Completes later, on the mirror's thread, with a frame that stays valid. Without an answer it fails with a
-    /// `SiteException`; the request may be carried out all the same, also later.
+    /// Sends a request. The result completes later on the mirror's thread, with a frame that stays valid. Without a
+    /// response it fails with a `SiteException`; the request may still be executed, even afterwards.
     CompletableFuture<Frame> ask(Address to, Call call);
 }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /// Passes notices to the operator.
 final class MirrorNotes {
-    /// Beyond so many, a notice may be repeated.
+    /// The maximum number of notices remembered to suppress duplicates.
     private static final int MAX_REMEMBERED = 100_000;
 
     private final Consumer<String> listener;
@@ -20,7 +20,7 @@ final class MirrorNotes {
         listener.accept(text);
     }
 
-    /// For a condition that every round finds again.
+    /// Reports a notice unless it was already reported. Used for conditions that every round detects again.
     void once(String text) {
         if (given.add(text)) accept(text);
         if (given.size() > MAX_REMEMBERED) given.removeFirst();

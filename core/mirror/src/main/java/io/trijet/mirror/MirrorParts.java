@@ -9,14 +9,14 @@ import java.time.Duration;
 /// operator.
 record MirrorParts(
         String name, SiteQueues source, SiteQueues destination, MirrorTimer timer, MirrorNotes notes, Tuning tuning) {
-    /// A copy is stored after its original, but timestamped by another site's clock. A copy whose timestamp is
-    /// earlier by more than this is not found.
+    /// The maximum assumed clock skew between the sites. A search by time misses a copy whose timestamp precedes
+    /// its original's by more.
     static final long CLOCKS_DIFFER_MILLIS = Duration.ofMinutes(5).toMillis();
 
-    /// A site that loses data is out of service for at least this long.
+    /// The minimum time for which a site is assumed to be unavailable when it loses data.
     static final Duration HISTORY_CHANGE = Duration.ofSeconds(1);
 
-    /// For people.
+    /// Formats a queue for notices and error messages.
     static String text(MessageQueue queue) {
         return queue.topic() + " " + queue.brokerName() + "/" + queue.queueId();
     }

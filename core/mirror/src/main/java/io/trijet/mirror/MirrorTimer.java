@@ -6,6 +6,6 @@ import java.util.concurrent.CompletableFuture;
 
 /// The clock and timers of a mirror.
 public interface MirrorTimer extends Clock {
-    /// Completes after so long, on the mirror's thread.
+    /// Returns a future that completes after the given delay, on the mirror's thread.
     CompletableFuture<Void> after(long nanos);
 }

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 record MirroredPlace(String brokerName, int queueId, long offset, long id) {
     private static final Pattern TEXT = Pattern.compile("([^/]{1,255})/([0-9]{1,9})/([0-9]{1,18})/([0-9a-f]{1,16})");
 
-    /// Copies store the id, so this function must never change.
+    /// Computes a message's id from where and when it was first stored. Copies store the id, so this function must
+    /// never change.
     static long id(String brokerName, int queueId, long offset, long storedMillis) {
         long hash = 0;
         for (long part : new long[] {brokerName.hashCode(), queueId, offset, storedMillis})
@@ -25,7 +26,7 @@ record MirroredPlace(String brokerName, int queueId, long offset, long id) {
         return hash;
     }
 
-    /// Malformed places are left out.
+    /// Parses a list of at most `maxCount` places, skipping malformed ones.
     static List<MirroredPlace> parseAll(String text, int maxCount) {
         return Stream.of(text.split(";", maxCount + 1))
                 .limit(maxCount)

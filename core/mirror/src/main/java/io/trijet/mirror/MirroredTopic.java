@@ -31,7 +31,7 @@ final class MirroredTopic {
         this.name = name;
     }
 
-    /// The number of queues that can be read, on each broker name that has any.
+    /// Returns the number of read queues by broker name, omitting broker names that have none.
     static SortedMap<String, Integer> counts(SortedMap<String, TopicConfig> byBroker) {
         var counts = new TreeMap<String, Integer>();
         byBroker.forEach((broker, topic) -> {
@@ -48,13 +48,14 @@ final class MirroredTopic {
         return rule;
     }
 
-    /// The destination lacks the topic, so new copiers must find out where to resume.
+    /// Stops and discards all copiers. Called when the destination lacks the topic, so that new copiers determine
+    /// where to resume.
     void startOver() {
         copiers.values().forEach(QueueCopier::stop);
         copiers.clear();
     }
 
-    /// Grows whenever the history of one of its queues may have changed.
+    /// Returns a counter that grows whenever one of the topic's queues may have lost messages or been recreated.
     long changeCount() {
         return indexes.values().stream().mapToLong(CopyIndex::clearCount).sum();
     }
@@ -67,13 +68,13 @@ final class MirroredTopic {
         destination = counts;
     }
 
-    /// The pairs that it needs now, given those that the destination has recorded.
+    /// Returns the pairs for the topic's current queues, extending those that the destination has recorded.
     QueuePairs wanted(QueuePairs recorded) {
         return (recorded.count() > pairs.count() ? recorded : pairs).extended(source, destination);
     }
 
-    /// Returns the copiers that are new, and have yet to run. Those of queues that are gone are stopped; a broker name
-    /// that is not listed may only be down.
+    /// Applies the pairs, and returns the new copiers, which the caller must start. Stops the copiers of removed
+    /// queues, but not those of an unlisted broker name, which may only be down.
     List<QueueCopier> pair(QueuePairs agreed, QueueCopier.Shared shared) {
         pairs = agreed;
         copiers.entrySet().removeIf(entry -> {
@@ -92,7 +93,7 @@ final class MirroredTopic {
         return added;
     }
 
-    /// The source queues that have no copier.
+    /// Returns the source queues that have no copier.
     List<MessageQueue> unpaired() {
         return queues(source).stream()
                 .filter(queue -> !copiers.containsKey(queue))
@@ -110,7 +111,7 @@ final class MirroredTopic {
                 .toList();
     }
 
-    /// The pairs of a mirror in the other direction that has recorded none.
+    /// Returns the default pairs of a mirror in the opposite direction, for one that has not recorded its pairs.
     QueuePairs usualWayBack() {
         return QueuePairs.NONE.extended(/* source= */ destination, /* destination= */ source);
     }

@@ -14,7 +14,7 @@ record OffsetMove(
         long nextOffset,
         long clearCount,
         Optional<MirroredPlace> lastRead) {
-    /// Does nothing if the group is there already, or further.
+    /// Commits the offset at the destination, unless the group has already reached it.
     CompletableFuture<Void> commit(MirrorParts parts, String group) {
         var queues = parts.destination();
         return queues.surelyCommitted(group, target).thenCompose(committed -> {
@@ -33,7 +33,7 @@ record OffsetMove(
         });
     }
 
-    /// The search did not examine the messages before `begin`, so they must still be consumed or deleted.
+    /// Fails unless the messages before `begin`, which the search did not examine, are still consumed or deleted.
     private CompletableFuture<Void> confirmBegin(SiteQueues destination, long committed) {
         if (begin <= Math.max(0, committed)) return Steps.done();
         return destination.extent(target).thenAccept(extent -> {

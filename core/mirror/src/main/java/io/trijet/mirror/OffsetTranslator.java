@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 final class OffsetTranslator {
     private static final ConsumeStats.Progress NONE = new ConsumeStats.Progress(0, 0, 0, 0);
 
-    /// What a round has found out. `waysBack` are the pairs of mirrors into the source, by their keys.
+    /// The state that all groups share in one round. `waysBack` holds the pairs of mirrors into the source, by
+    /// registry key.
     record Round(
             List<MirroredTopic> topics,
             SortedMap<String, QueuePairs> waysBack,
@@ -35,9 +36,11 @@ final class OffsetTranslator {
         }
     }
 
-    /// Offsets at the source that were translated for these queues when all before them was copied.
+    /// The source offsets that were last translated to the `targets`, at a time when all messages before them were
+    /// copied.
     private record Done(Map<MessageQueue, Long> offsets, List<MessageQueue> targets, long changeCount) {
-        /// An offset beyond the end is from before a loss, and says nothing about the messages that the queue has now.
+        /// Captures the group's source offsets. An offset beyond a queue's end predates a data loss, so it counts
+        /// as 0.
         static Done of(MirroredTopic topic, SortedMap<MessageQueue, ConsumeStats.Progress> here) {
             var offsets = OffsetTranslator.offsets(topic, here);
             offsets.replaceAll(
@@ -58,7 +61,8 @@ final class OffsetTranslator {
     private final SiteCatalog source;
     private final SiteCatalog destination;
     private final String group;
-    /// By instance, because a recreated topic may reach the same offsets.
+    /// The last translation for each topic. Keyed by instance, because a recreated topic may reach the same
+    /// offsets.
     private final Map<MirroredTopic, Done> translated = new HashMap<>();
     private final Map<Way, ConsumedCopies> consumedCopies = new HashMap<>();
     private final Set<MessageQueue> reported = new HashSet<>();
@@ -72,7 +76,7 @@ final class OffsetTranslator {
         destination = new SiteCatalog(parts.destination().calls());
     }
 
-    /// Whether the group had offsets in a mirrored topic in the last round.
+    /// Returns whether the group had offsets in a mirrored topic in the last round.
     boolean isMirrored() {
         return isMirrored;
     }
@@ -113,7 +117,7 @@ final class OffsetTranslator {
         changeCount = changes;
     }
 
-    /// Consumers that are active at the destination take precedence.
+    /// Returns whether the group has consumers at the destination, in which case its offsets there are left alone.
     private CompletableFuture<Boolean> isActive(Round round) {
         return destination.hasConsumers(group).thenApply(isActive -> {
             if (isActive && round.isLast)
@@ -124,7 +128,8 @@ final class OffsetTranslator {
         });
     }
 
-    /// At the oldest message that is not consumed: a group that pops acknowledges in any order.
+    /// Returns the offset of the oldest unconsumed message in each queue of the topic. POP consumers acknowledge in
+    /// any order.
     private static Map<MessageQueue, Long> offsets(
             MirroredTopic topic, SortedMap<MessageQueue, ConsumeStats.Progress> progress) {
         var offsets = new HashMap<MessageQueue, Long>();
@@ -134,7 +139,8 @@ final class OffsetTranslator {
         return offsets;
     }
 
-    /// A group without offsets at the destination was never used there, so it gets all settings of the source.
+    /// Returns the group's progress at the destination. A group without offsets there was never used, so it first
+    /// gets all settings of the source.
     private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> known(GroupConfig config) {
         return destination
                 .progress(group)
@@ -179,7 +185,8 @@ final class OffsetTranslator {
                 others(target, partners(topic, target, round), offsets));
     }
 
-    /// It is never put back; a group that pops there goes on behind all that it was given.
+    /// Computes the group's new offset in one destination queue. Returns empty if that would move the group back,
+    /// or before messages that were already popped there.
     private CompletableFuture<Optional<OffsetMove>> plan(
             MirroredTopic topic, MessageQueue target, ProgressSearch.AtSource progress, ConsumeStats.Progress there) {
         var queues = parts.destination();
@@ -196,7 +203,8 @@ final class OffsetTranslator {
         });
     }
 
-    /// Offsets that were read before a site lost data must not be applied to the messages that were read after it.
+    /// Fails if the group's offsets have gone back at either site. Offsets read before a data loss must not be
+    /// applied to messages read after it.
     private CompletableFuture<Void> confirm(MirroredTopic topic, Seen seen) {
         if (parts.timer().nanos() - seen.askedNanos < MirrorParts.HISTORY_CHANGE.toNanos()) return Steps.done();
         return source.progress(group).thenAcceptBoth(destination.progress(group), (here, there) -> {
@@ -211,8 +219,8 @@ final class OffsetTranslator {
                 .anyMatch(queue -> now.getOrDefault(queue.getKey(), NONE).oldestOffset() < queue.getValue());
     }
 
-    /// With mirrors in both directions most rounds stop at a message that is still in transit, so this is reported
-    /// only once.
+    /// Reports that the group's offset stops at a message that it has not consumed at either site. Reports once per
+    /// queue, because with mirrors in both directions most rounds stop at a message in transit.
     private void reportHeld(MessageQueue target, long offset) {
         if (reported.add(target))
             parts.notes()
@@ -222,7 +230,7 @@ final class OffsetTranslator {
                                     + " It will receive all later messages, including those it has already consumed at the source");
     }
 
-    /// The source queues into which a mirror in the opposite direction may copy the target queue.
+    /// Returns the source queues into which a mirror in the opposite direction may copy the target queue.
     private static List<MessageQueue> partners(MirroredTopic topic, MessageQueue target, Round round) {
         var recorded = PairRegistry.of(topic.name(), round.waysBack).values();
         return Stream.concat(recorded.stream(), Stream.of(topic.usualWayBack()))

@@ -22,18 +22,18 @@ record PairRegistry(SiteCalls calls) {
         return topic + "/" + mirror;
     }
 
-    /// Empty for a key of another mirror.
+    /// Returns the topic in a registry key, or empty if the key belongs to another mirror.
     static Optional<String> topicOf(String key, String mirror) {
         var suffix = key("", mirror);
         return key.endsWith(suffix) ? Optional.of(key.substring(0, key.length() - suffix.length())) : Optional.empty();
     }
 
-    /// Those of one topic.
+    /// Returns the entries of all mirrors for one topic.
     static SortedMap<String, QueuePairs> of(String topic, SortedMap<String, QueuePairs> all) {
         return all.subMap(key(topic, ""), key(topic, "") + Character.MAX_VALUE);
     }
 
-    /// By key. None if this user may not read them.
+    /// Returns all recorded pairs by key; none if this user may not read them.
     CompletableFuture<SortedMap<String, QueuePairs>> read() {
         return readValues().thenApply(values -> {
             var all = new TreeMap<String, QueuePairs>();
@@ -51,7 +51,7 @@ record PairRegistry(SiteCalls calls) {
                 .thenApply(_ -> all);
     }
 
-    /// Whether one of these name servers is recorded as that mirror's source.
+    /// Returns whether the entry under `key` records one of the given name servers as its mirror's source.
     CompletableFuture<Boolean> hasSource(String key, List<Address> nameServers) {
         var parts = new HashSet<String>();
         return new SiteTable(calls, NAMESPACE)
@@ -59,7 +59,7 @@ record PairRegistry(SiteCalls calls) {
                 .thenApply(_ -> nameServers.stream().anyMatch(address -> parts.contains(SOURCE + address)));
     }
 
-    /// Without the source if only the pairs fit.
+    /// Encodes a registry value, omitting the source's name servers if the value would be too long.
     static String value(QueuePairs pairs, List<Address> source) {
         var value = pairs
                 + source.stream()

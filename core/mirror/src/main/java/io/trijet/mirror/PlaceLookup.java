@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 final class PlaceLookup {
     private static final SiteQueues.Extent NO_QUEUE = new SiteQueues.Extent(0, 0);
 
-    /// What is at an offset.
+    /// The result of looking up one offset.
     sealed interface Result {
         record Found(QueueScan.Entry entry) implements Result {}
 
-        /// The site has deleted the message there, whichever it was.
+        /// The site has deleted the message at that offset, so its identity is unknown.
         record Deleted() implements Result {}
 
         /// The site has no such queue or offset, or has another message there.
@@ -62,7 +62,8 @@ final class PlaceLookup {
         return Optional.of(offset < extent.begin() ? new Result.Deleted() : new Result.Missing());
     }
 
-    /// An empty pull may come from a replica that lags, so only the extent shows that a message is missing.
+    /// Caches the page that holds the offset, or else the queue's extent. An empty pull may come from a lagging
+    /// replica, so only the extent shows that a message is missing.
     private CompletableFuture<Void> load(MessageQueue queue, long offset) {
         return site.calls().hasBroker(queue.brokerName()).thenCompose(isThere -> {
             if (!isThere) return Steps.done().thenRun(() -> extents.put(queue, NO_QUEUE));
@@ -71,7 +72,8 @@ final class PlaceLookup {
         });
     }
 
-    /// Pages have the messages' bodies, so a whole one is read only for a caller that moves along the queue.
+    /// Reads from the offset into the cache. Pages include message bodies, so a full page is read only for a caller
+    /// that moves forward through the queue.
     private CompletableFuture<Void> read(MessageQueue queue, long offset) {
         var last = pages.get(queue);
         var read = last != null && offset >= last.end ? site.read(queue, offset) : site.read(queue, offset, 1);
@@ -87,7 +89,8 @@ final class PlaceLookup {
         return site.extent(queue).thenAccept(extent -> extents.put(queue, extent));
     }
 
-    /// Brokers reject a pull from a queue that the topic never had, or no longer has. Any other failure stays one.
+    /// Handles a failed pull. Brokers reject a pull from a queue that the topic does not have, so that case is
+    /// cached as a missing queue; other failures are rethrown.
     private CompletableFuture<Void> explain(SiteException failure, MessageQueue queue, long offset) {
         if (failure.kind() != SiteException.Kind.REFUSED && failure.kind() != SiteException.Kind.NOT_FOUND)
             throw failure;

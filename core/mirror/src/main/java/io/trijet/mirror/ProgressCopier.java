@@ -36,8 +36,8 @@ final class ProgressCopier {
         queueTurns = new ConcurrencyLimiter(parts.tuning().get(QUEUES_AT_ONCE));
     }
 
-    /// A group whose request is rejected does not block the others, but fails the round at its end. `isLast`: this
-    /// is the final round before a takeover.
+    /// Runs one round. A group whose request is rejected does not block the others, but fails the round at its end.
+    /// `isLast` marks the final round before a takeover.
     CompletableFuture<Void> copy(List<MirroredTopic> topics, boolean isLast) {
         var source = parts.source().calls();
         return new PairRegistry(source)

@@ -23,7 +23,8 @@ final class ProgressSearch {
             Function<MirroredPlace, CompletableFuture<Boolean>> isLost,
             Function<QueueScan.Entry, CompletableFuture<Boolean>> others) {}
 
-    /// `isHeld`: the message there is not of this mirror, or the source has lost its original.
+    /// The result of a search. `isHeld` is true if this mirror did not copy the message at `nextOffset`, or if the
+    /// source has lost its original.
     record Stop(long nextOffset, boolean isHeld) {}
 
     private final QueueScan queue;
@@ -38,12 +39,13 @@ final class ProgressSearch {
         this.source = source;
     }
 
-    /// The result holds only while the destination has this message.
+    /// Returns the last message that the search read. The search's result is valid only while the destination has
+    /// it.
     Optional<MirroredPlace> lastRead() {
         return lastRead;
     }
 
-    /// At `begin` or behind it. Only what lies before `end` is looked at.
+    /// Searches from `begin` up to `end`, and returns the offset at which the group resumes.
     CompletableFuture<Stop> stop(long begin, long end) {
         at = begin;
         return Steps.until(() -> {
@@ -79,7 +81,8 @@ final class ProgressSearch {
         });
     }
 
-    /// The messages up to `end` are copies of consecutive originals, starting with the one that has this mark.
+    /// Skips the consumed messages in a run of consecutive copies that starts with `mark` and ends before `end`.
+    /// Returns the first unconsumed one, if any.
     private Optional<Stop> pass(CopyMark mark, long end) {
         at += Math.clamp(source.wanted.applyAsLong(mark) - mark.offset(), 0, end - at);
         return at < end ? Optional.of(new Stop(at, false)) : Optional.empty();

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// of them, which prevents loops. `anchors` are places at the copy's own site: see `Anchors`. Earlier versions wrote
 /// neither.
 record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlier, List<MirroredPlace> anchors) {
-    /// When the message was first sent, and when the original was stored: epoch milliseconds.
+    /// The property that holds when the message was first sent, in epoch milliseconds. `STORED_AT` holds the
+    /// original's store time.
     static final String SENT_AT = "MIRRORED_SENT_AT";
 
     static final String STORED_AT = "MIRRORED_STORED_AT";
@@ -30,7 +31,7 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
         anchors = List.copyOf(anchors.subList(0, Math.min(MAX_ANCHORS, anchors.size())));
     }
 
-    /// Empty for a message that is not a copy.
+    /// Returns the provenance of a message, or empty if the message is not a copy.
     static Optional<Provenance> of(StoredMessage message) {
         var properties = message.properties();
         return CopyMark.of(message)
@@ -48,7 +49,7 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
                 .map(Long::parseLong);
     }
 
-    /// For a new copy of this message.
+    /// Returns the provenance for a new copy of `original`.
     static Provenance ofCopy(StoredMessage original, CopyMark mark, List<MirroredPlace> anchors) {
         return new Provenance(
                 mark,
@@ -64,12 +65,12 @@ record Provenance(CopyMark mark, long originalMillis, List<MirroredPlace> earlie
         return new MirroredPlace(mark.brokerName(), mark.queueId(), mark.offset(), id);
     }
 
-    /// The earlier places, and then the original's.
+    /// Returns the places that the message has passed through, oldest first, ending with the original's.
     List<MirroredPlace> path() {
         return Stream.concat(earlier.stream(), Stream.of(original())).toList();
     }
 
-    /// The properties that mark the copy of this original.
+    /// Returns the properties that mark the copy of `original`.
     MessageProperties on(StoredMessage original) {
         long sentMillis = earlier.isEmpty()
                 ? original.bornTimestamp()

@@ -18,13 +18,14 @@ import java.util.concurrent.CompletableFuture;
 /// turn, so a thousand queues need no more memory than a few.
 final class QueueCopier {
     private static final long RESTS_AFTER_TROUBLE_NANOS = Duration.ofSeconds(1).toNanos();
-    /// A broker may answer at once where it should wait.
+    /// The backoff after an empty pull, because a broker may respond to a long poll immediately.
     private static final long RESTS_AFTER_NOTHING_NANOS = Duration.ofMillis(100).toNanos();
     private static final long COMMITS_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
-    /// The response lists an id of up to 57 bytes for each message, in a header of at most 64 KiB.
+    /// The maximum number of messages per send. The response lists an id of up to 57 bytes for each, in a header of
+    /// at most 64 KiB.
     private static final Tunable MAX_AT_ONCE = new Tunable("QueueCopier.MAX_AT_ONCE", 1_024, 4);
 
-    /// What all copiers of a mirror share.
+    /// The resources that all copiers of a mirror share.
     record Shared(MirrorParts parts, ConcurrencyLimiter turns, Throttle throttle, BookmarkStore bookmarks) {}
 
     /// Two paired queues. `index` is shared by all copiers that write to `to`.
@@ -39,7 +40,7 @@ final class QueueCopier {
     private final QueueProgress progress;
     private final Backlog backlog;
     private long seenEnd;
-    /// The last page was requested at this time or later.
+    /// A lower bound on the time at which the last page was requested.
     private long askedNanos;
     private int maxAtOnce;
     private long copiedCount;
@@ -65,7 +66,7 @@ final class QueueCopier {
         maxAtOnce = parts.tuning().get(MAX_AT_ONCE);
     }
 
-    /// Until `stop`.
+    /// Copies messages until `stop` is called.
     CompletableFuture<Void> run() {
         return Steps.during(
                 () -> !isStopped,
@@ -90,7 +91,7 @@ final class QueueCopier {
         askedNanos = parts.timer().nanos();
         if (nextOffset < seenEnd)
             return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::got));
-        // Only a queue that was just read successfully long-polls: the others must report a success first.
+        // Long-poll only after a successful read, so that the status shows a start or a recovery without delay.
         var asked = succeededMillis > 0 && trouble.isEmpty()
                 ? Steps.orElse(parts.source().await(from, nextOffset), this::readLater)
                 : parts.source().read(from, nextOffset);
@@ -101,8 +102,8 @@ final class QueueCopier {
         });
     }
 
-    /// A broker at its limit of waiting pulls rejects long polls, but still serves reads. If there is another reason
-    /// for the rejection, the read fails too.
+    /// Retries a rejected long poll as a plain read, which a broker still serves at its limit of waiting pulls. If
+    /// the rejection had another cause, the read fails too.
     private CompletableFuture<SiteQueues.Pulled> readLater(SiteException failure) {
         if (failure.kind() != SiteException.Kind.REFUSED) throw failure;
         return parts.timer()
@@ -110,7 +111,7 @@ final class QueueCopier {
                 .thenCompose(_ -> parts.source().read(from, nextOffset()));
     }
 
-    /// A leader that is gone has a successor soon.
+    /// Records the failure and backs off, which gives a failed leader time to be replaced.
     private CompletableFuture<Void> failed(SiteException failure) {
         trouble = failure.why();
         progress.doubt();
@@ -143,7 +144,7 @@ final class QueueCopier {
         succeededMillis = parts.timer().wallMillis();
     }
 
-    /// Reads on while more waits and a batch has room.
+    /// Reads further pages while the source has more messages and the batch has room.
     private CompletableFuture<List<StoredMessage>> gather(SiteQueues.Pulled first) {
         var read = new ArrayList<>(first.messages());
         long[] bytes = {bytes(read)};
@@ -157,7 +158,8 @@ final class QueueCopier {
                 .thenApply(_ -> read);
     }
 
-    /// Only a batch's last message becomes evidence, so all its pages must come from one history.
+    /// Reads the page after `last`, and fails if the source has lost `last` meanwhile. Only a batch's last message
+    /// is verified later, so a batch must not span a data loss.
     private CompletableFuture<SiteQueues.Pulled> readAfter(StoredMessage last) {
         long sinceNanos = askedNanos;
         askedNanos = parts.timer().nanos();
@@ -217,7 +219,8 @@ final class QueueCopier {
         return new CopyMark(parts.name(), from.brokerName(), from.queueId(), original.queueOffset());
     }
 
-    /// After each failure it sends half as many at once: the destination may take only smaller requests.
+    /// Sends a batch. Halves the batch size after each failure, because the destination may accept only smaller
+    /// requests.
     private CompletableFuture<Long> send(CopyBatch batch) {
         if (isStopped) throw new SiteException(SiteException.Kind.BUSY, "the queue is no longer copied");
         int count = batch.parts().size();
@@ -285,7 +288,7 @@ final class QueueCopier {
                         trouble));
     }
 
-    /// True if it knows of nothing that waits.
+    /// Returns true if the copier has reached the last known end of the source queue.
     boolean isIdle() {
         return progress.isSure() && succeededMillis > 0 && nextOffset() >= seenEnd;
     }
@@ -294,7 +297,7 @@ final class QueueCopier {
         return to;
     }
 
-    /// Offset in the source up to which all is copied; negative before that is known.
+    /// Returns the first source offset that is not yet copied, or -1 while it is unknown.
     long copiedTo() {
         return bookmark().map(Bookmark::nextOffset).orElse(-1L);
     }

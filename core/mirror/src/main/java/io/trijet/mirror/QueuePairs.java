@@ -25,7 +25,7 @@ record QueuePairs(SortedMap<String, Targets> bySource) {
 
     record Targets(String broker, List<Integer> queueIds) {}
 
-    /// What is no pair is left out.
+    /// Parses the text form, skipping malformed parts.
     static QueuePairs parse(String text) {
         var pairs = new TreeMap<String, Targets>();
         PART.matcher(text).results().forEach(part -> {
@@ -40,15 +40,15 @@ record QueuePairs(SortedMap<String, Targets> bySource) {
         return new QueuePairs(pairs);
     }
 
-    /// With a pair for every queue of the source. Both have the number of queues by broker name. A new broker name gets
-    /// the one that has the fewest so far.
+    /// Returns these pairs extended to every source queue. Both arguments map broker names to queue counts. A new
+    /// source broker name is paired with the least used one of the destination.
     QueuePairs extended(SortedMap<String, Integer> source, SortedMap<String, Integer> destination) {
         if (destination.isEmpty()) return this;
         var pairs = new TreeMap<>(bySource);
         source.forEach((name, count) -> {
             var known = pairs.getOrDefault(name, new Targets(leastUsed(pairs, destination.keySet()), List.of()));
             var room = destination.get(known.broker);
-            // RocketMQ forgets a broker while it is down.
+            // RocketMQ does not list a broker while it is down, so keep its pairs.
             if (room == null) return;
             var ids = IntStream.range(0, Math.max(count, known.queueIds.size()))
                     .mapToObj(id -> id < known.queueIds.size() && known.queueIds.get(id) < room
@@ -73,7 +73,7 @@ record QueuePairs(SortedMap<String, Targets> bySource) {
                 .map(targets -> new MessageQueue(from.topic(), targets.broker, targets.queueIds.get(from.queueId())));
     }
 
-    /// Of two states of one mirror's pairs, the later one has more.
+    /// Returns the number of pairs. It never decreases, so it orders the versions of one mirror's pairs.
     int count() {
         return bySource.values().stream()
                 .mapToInt(targets -> targets.queueIds.size())

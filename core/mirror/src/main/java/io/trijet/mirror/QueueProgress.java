@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// The `Bookmark` of one `QueueCopier`, and whether it may go on there.
+/// The `Bookmark` of one `QueueCopier`, and whether copying may continue from it.
 ///
 /// New evidence may replace the old only after the old was confirmed once more. Otherwise the two could be from before
-/// and after a restore, and the messages between them would never be missed.
+/// and after a restore, and the loss of the messages between them would go unnoticed.
 final class QueueProgress {
     private final MirrorTimer timer;
     private final HistoryCheck history;
@@ -28,7 +28,7 @@ final class QueueProgress {
         index = pair.index();
     }
 
-    /// False while it needs `resume`.
+    /// Returns false if `resume` must run before copying continues.
     boolean isSure() {
         return isSure;
     }
@@ -37,7 +37,7 @@ final class QueueProgress {
         isSure = false;
     }
 
-    /// Empty before it is found, and after it is refuted.
+    /// Returns the bookmark, or empty if it is not yet determined or has failed a check.
     Optional<Bookmark> known() {
         return bookmark.filter(_ -> !isRefuted);
     }
@@ -85,7 +85,7 @@ final class QueueProgress {
         return false;
     }
 
-    /// Fails unless both sites still have the evidence.
+    /// Fails unless both sites still have the messages that the bookmark refers to.
     CompletableFuture<Void> confirm() {
         return holds().thenAccept(QueueProgress::require);
     }
@@ -99,8 +99,8 @@ final class QueueProgress {
         return history.holdsAtDestination(bookmark()).thenApply(this::judged).thenAccept(QueueProgress::require);
     }
 
-    /// After a send that was stored from this offset on, at `sinceNanos` or later. The check does not cover its
-    /// copies, which the destination may have lost before the acknowledgement arrived.
+    /// Checks the destination after a send that was stored at `offset`, no earlier than `sinceNanos`. The check
+    /// does not cover the new copies, which the destination may have lost before the acknowledgement arrived.
     CompletableFuture<Void> confirmSent(long offset, long sinceNanos) {
         if (bookmark()
                 .anchors()

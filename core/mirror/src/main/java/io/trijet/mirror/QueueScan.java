@@ -39,7 +39,7 @@ final class QueueScan {
         }
     }
 
-    /// All messages from where it was asked for up to `nextOffset`. `check` fails if the site has lost them since.
+    /// All messages from the requested offset up to `nextOffset`. `check` fails if the site has lost them since.
     record Page(List<Entry> entries, long nextOffset, Supplier<CompletableFuture<Void>> check) {}
 
     private final LongFunction<CompletableFuture<Page>> pages;
@@ -51,7 +51,7 @@ final class QueueScan {
         this.pages = pages;
     }
 
-    /// The first that is `wanted` at `from` or behind it, and before `end`.
+    /// Returns the first entry from offset `from` up to `end` that matches `wanted`.
     CompletableFuture<Optional<Entry>> first(long from, long end, Predicate<Entry> wanted) {
         at = from;
         return Steps.until(() -> at >= end
@@ -70,7 +70,8 @@ final class QueueScan {
         return first(from, end, entry -> !entries.add(entry)).thenApply(_ -> entries);
     }
 
-    /// A replica that does not have a message yet must not make it seem that there is none.
+    /// Loads the page that holds the offset. Fails if the read makes no progress, so that a lagging replica cannot
+    /// make a message seem absent.
     private CompletableFuture<Void> turnTo(long offset) {
         if (offset >= pageOffset && offset < page.nextOffset) return Steps.done();
         return pages.apply(offset).thenCompose(read -> {

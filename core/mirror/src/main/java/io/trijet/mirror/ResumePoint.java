@@ -22,7 +22,7 @@ final class ResumePoint {
     private static final long LOOKS_BACK = 2_000;
     /// How far back to read to reach a stored bookmark, which is normally under a minute old.
     private static final long BOOKMARK_WITHIN = 1_000_000;
-    /// How far before the committed offset an original is looked for at first: one pull.
+    /// The number of messages before the committed offset that the first step of a backward search reads: one pull.
     private static final long ORIGINAL_WITHIN = 32;
 
     private final MirrorParts parts;
@@ -42,7 +42,8 @@ final class ResumePoint {
         to = pair.to();
     }
 
-    /// At a bookmark that still holds, or after later copies whose acknowledgements were lost.
+    /// Returns where to resume given a valid bookmark: at that bookmark, or after later copies whose
+    /// acknowledgements were lost.
     CompletableFuture<Bookmark> from(Bookmark known) {
         long begin = known.anchors().lastCopy().map(copy -> copy.offset() + 1).orElse(0L);
         return parts.destination()
@@ -67,7 +68,8 @@ final class ResumePoint {
                                         }))));
     }
 
-    /// Before the source's minimum if the mirror had not come that far, so that the copier counts what it has missed.
+    /// Returns the bookmark for copying the queue from its start. It lies below the source's minimum offset if the
+    /// mirror had not reached that, so that the copier counts the missed messages.
     private CompletableFuture<Bookmark> beginning(SiteQueues.Extent source) {
         if (source.begin() == 0) return completedFuture(Bookmark.at(0));
         return parts.source()
@@ -92,7 +94,8 @@ final class ResumePoint {
         });
     }
 
-    /// Those of the newest originals first: a send that was given up may be stored after later ones.
+    /// Returns this mirror's copies near the end of the destination queue, newest original first. Queue order is
+    /// not enough, because an abandoned send may be stored after later ones.
     private CompletableFuture<List<QueueScan.Entry>> lastCopies(long begin, long end, long minOriginalOffset) {
         var byAge = Comparator.comparingLong(Provenance::originalMillis)
                 .thenComparingLong(copy -> copy.mark().offset());
@@ -119,7 +122,8 @@ final class ResumePoint {
         return narrow(copies, 0, copies.size(), Optional.empty());
     }
 
-    /// An exponential search between `low` and `high`, whose copy gave `best`. Any copy that fits is safe.
+    /// Searches exponentially between `low` and `high` for the newest copy that yields a valid bookmark. `best` is
+    /// the bookmark of the copy at `high`. Resuming after any valid copy is safe.
     private CompletableFuture<Optional<Bookmark>> narrow(
             List<QueueScan.Entry> copies, int low, int high, Optional<Bookmark> best) {
         if (low == high) return completedFuture(best);
@@ -129,8 +133,9 @@ final class ResumePoint {
                         found.isPresent() ? narrow(copies, low, index, found) : narrow(copies, index + 1, high, best));
     }
 
-    /// The offset committed at the source only says where to look: the destination may have been restored since, or
-    /// be another one. It needs the copy of the last message before that offset which it does not hold anyway.
+    /// Searches for the resume point near the offset committed at the source. That offset is only a hint, because
+    /// the destination may have been restored or replaced. The destination must hold the copy of the last earlier
+    /// message that needed one.
     private CompletableFuture<Optional<Bookmark>> byCommitted(SiteQueues.Extent source, SiteQueues.Extent target) {
         return parts.source().committed(parts.source().reader(), from).thenCompose(committed -> {
             if (committed <= source.begin() || committed > source.end()) return completedFuture(Optional.empty());
@@ -141,8 +146,9 @@ final class ResumePoint {
         });
     }
 
-    /// `known` accounts for the messages before it, so the walk may end there. The source may have lost data before
-    /// the walk began, so its lower end is checked again afterwards.
+    /// Reads the source backwards from the committed offset to verify it. `known` covers the messages before it, so
+    /// the walk may end there. The source may have lost data before the walk started, so the lower end is checked
+    /// again afterwards.
     private CompletableFuture<Optional<Bookmark>> walkBack(
             long committed, Optional<Bookmark> known, SiteQueues.Extent source, SiteQueues.Extent target) {
         long begin =
@@ -161,7 +167,8 @@ final class ResumePoint {
         });
     }
 
-    /// A queue that holds only copies would otherwise be read in full at every start.
+    /// Returns whether older messages may be assumed to be copied, and warns if so. A queue that holds only copies
+    /// would otherwise be read in full at every start.
     private boolean acceptsUnchecked() {
         if (history.hasSeenLoss()) return false;
         parts.notes()
@@ -206,7 +213,8 @@ final class ResumePoint {
         }
     }
 
-    /// Without a copy of that original, the last other copy may still save repeating the whole queue.
+    /// Searches the destination for the copy of `original`. If there is none, resumes after this mirror's last
+    /// other copy, which may avoid repeating the whole queue.
     private CompletableFuture<Optional<Bookmark>> byCopyOf(
             QueueScan.Entry original, Bookmark committed, SiteQueues.Extent target) {
         var last = new ArrayDeque<QueueScan.Entry>();
@@ -235,8 +243,9 @@ final class ResumePoint {
                         }));
     }
 
-    /// Copying expired messages again would never end if the destination has the shorter retention. A message that
-    /// needs copying back shows a loss too, but does so forever.
+    /// Returns whether missing copies may be assumed to have expired, and warns if so. Copying them again would
+    /// never end if the destination has the shorter retention. A message that needs copying back also indicates a
+    /// loss, but does so permanently, so it counts only in the first search.
     private boolean acceptsExpiry(QueueScan.Entry original) {
         if (history.hasSeenLoss() || (isFirstSearch && original.provenance().isPresent())) return false;
         parts.notes()

@@ -29,7 +29,7 @@ import java.util.function.Function;
 final class SiteCalls {
     static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long NAME_SERVER_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
-    /// They come from the properties of messages.
+    /// The maximum number of unlisted broker names that are cached. They come from untrusted message properties.
     private static final int MAX_UNLISTED = 1_000;
 
     private final MirrorSite site;
@@ -43,7 +43,7 @@ final class SiteCalls {
     /// Broker names that a survey did not find. One that is listed later counts as listed.
     private final Set<String> unlisted = new HashSet<>();
 
-    /// Reads an answer; may throw what decoders throw.
+    /// Decodes a response, and may throw the decoders' exceptions for malformed input.
     interface Reading<T> {
         T of(Frame answer);
     }
@@ -57,7 +57,7 @@ final class SiteCalls {
         this.chosen = chosen;
     }
 
-    /// For two clusters that share name servers: every broker name that they list, except those of the other cluster.
+    /// Returns an instance for every listed broker name except `others`. Used when two clusters share name servers.
     static SiteCalls toAllBut(Set<String> others, MirrorSite site) {
         return new SiteCalls(
                 site,
@@ -70,7 +70,7 @@ final class SiteCalls {
         return site.nameServers();
     }
 
-    /// All broker names, also those without a leader, as a name server knows them now.
+    /// Fetches all broker names from a name server, including those without a leader.
     CompletableFuture<List<String>> brokerNames() {
         if (asking.isDone()) asking = askNameServers(nameServers().size());
         return asking;
@@ -88,13 +88,13 @@ final class SiteCalls {
         });
     }
 
-    /// Whether any response so far has listed it.
+    /// Returns whether any name server response so far has listed the broker name.
     boolean wasListed(String broker) {
         return listed.contains(broker);
     }
 
-    /// False only if no name server has ever listed it: one may be out of date, and RocketMQ omits a broker that is
-    /// down.
+    /// Returns whether any name server has ever listed the broker name. A single response is not enough: it may be
+    /// stale, and RocketMQ omits a broker that is down.
     CompletableFuture<Boolean> hasBroker(String broker) {
         if (listed.contains(broker) || unlisted.contains(broker)) return completedFuture(listed.contains(broker));
         return survey().thenApply(_ -> {
@@ -119,7 +119,7 @@ final class SiteCalls {
         });
     }
 
-    /// The one that is asked for leaders.
+    /// Returns the name server that is currently queried for leaders.
     Address currentNameServer() {
         return nameServers().get(nameServer);
     }
@@ -149,7 +149,7 @@ final class SiteCalls {
                 reading);
     }
 
-    /// A request without a body, which names the broker name.
+    /// Sends a request without a body to the leader of a broker name, adding the field `bname`.
     <T> CompletableFuture<T> leader(String broker, int code, Fields.Builder fields, Reading<T> reading) {
         return leader(
                 broker,
@@ -158,7 +158,8 @@ final class SiteCalls {
                 reading);
     }
 
-    /// Answers with the `expected` codes are read like a success.
+    /// Sends a request to the leader of a broker name. Responses with one of the `expected` codes are decoded like
+    /// a success.
     <T> CompletableFuture<T> leader(String broker, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
         var known = leaders.containsKey(broker) ? Steps.done() : brokerNames();
         return known.thenCompose(_ -> {

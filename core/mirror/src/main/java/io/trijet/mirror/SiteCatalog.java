@@ -27,12 +27,12 @@ import java.util.function.Function;
 
 /// Requests for the topics and consumer groups of one cluster. Each fails unless every broker name responds.
 record SiteCatalog(SiteCalls calls) {
-    /// Each topic by name, as each broker name has it that does.
+    /// Returns the configuration of every topic, by topic and broker name.
     CompletableFuture<SortedMap<String, SortedMap<String, TopicConfig>>> topics() {
         return byName(CatalogPages.Table.TOPICS, TopicConfig::fromJson);
     }
 
-    /// The same for consumer groups.
+    /// Returns the configuration of every consumer group, by group and broker name.
     CompletableFuture<SortedMap<String, SortedMap<String, GroupConfig>>> groups() {
         return byName(CatalogPages.Table.GROUPS, GroupConfig::fromJson);
     }
@@ -46,8 +46,8 @@ record SiteCatalog(SiteCalls calls) {
                 .thenApply(_ -> byName);
     }
 
-    /// Whether the topic's route has too few queues on that broker name for this one. Empty if it lacks the broker
-    /// name, which may only be down.
+    /// Returns whether the queue's id is beyond the read queues in the topic's route. Returns empty if the route
+    /// lacks the broker name, which may only be down.
     CompletableFuture<Optional<Boolean>> isBeyondRoute(MessageQueue queue) {
         return calls.nameServer(
                 calls.currentNameServer(),
@@ -59,7 +59,8 @@ record SiteCatalog(SiteCalls calls) {
                         .map(counts -> counts.readQueues() <= queue.queueId()));
     }
 
-    /// Those of a `topic` or a `consumerGroup`. Empty if the broker lacks the request, or this user the permission.
+    /// Returns the accounts of a topic or group; `field` is `topic` or `consumerGroup`. Returns empty if the broker
+    /// does not support the request, or this user lacks the permission.
     CompletableFuture<Optional<Accounts>> accounts(String broker, String field, String name) {
         var call = new MirrorLink.Call(
                 RequestCode.GET_ACCOUNTS,
@@ -128,8 +129,8 @@ record SiteCatalog(SiteCalls calls) {
                 _ -> true);
     }
 
-    /// The group's progress in every queue that a broker reports. Brokers may reject the request for a group that
-    /// they do not know.
+    /// Returns the group's progress in every queue that a broker reports. A broker that does not know the group
+    /// contributes nothing.
     CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> progress(String group) {
         var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
         return onEach(broker -> Steps.orIf(
@@ -147,7 +148,7 @@ record SiteCatalog(SiteCalls calls) {
                 .thenApply(_ -> queues);
     }
 
-    /// The groups that consume the topic, or have offsets in it.
+    /// Returns the groups that consume the topic, or have offsets in it.
     CompletableFuture<List<String>> groupsOf(String topic) {
         return onEach(broker -> calls.leader(
                         broker,
@@ -158,7 +159,7 @@ record SiteCatalog(SiteCalls calls) {
                 .thenApply(each -> each.stream().flatMap(List::stream).toList());
     }
 
-    /// Brokers answer with an error for a group without consumers.
+    /// Returns whether the group has a consumer on any broker name. Brokers respond with an error if it has none.
     CompletableFuture<Boolean> hasConsumers(String group) {
         var none = Set.of(
                 ResponseCode.SYSTEM_ERROR, ResponseCode.CONSUMER_NOT_ONLINE, ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);

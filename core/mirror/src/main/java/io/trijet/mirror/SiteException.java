@@ -11,7 +11,7 @@ import java.util.Objects;
 public final class SiteException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// What kind of failure it is.
+    /// The category of a failure.
     public enum Kind {
         UNREACHABLE,
         BUSY,
@@ -27,7 +27,7 @@ public final class SiteException extends RuntimeException {
         this.kind = kind;
     }
 
-    /// Of an answer that is no success.
+    /// Returns the exception for an error response.
     static SiteException of(Address from, int request, Frame answer) {
         var kind = switch (answer.code()) {
             case ResponseCode.SYSTEM_BUSY,
@@ -50,7 +50,7 @@ public final class SiteException extends RuntimeException {
                 kind, from + " responded to request " + request + " with code " + answer.code() + ": " + remark);
     }
 
-    /// The queue is no longer as an earlier call saw it.
+    /// Returns the exception for a queue whose messages have changed since an earlier request.
     static SiteException changed(MessageQueue queue) {
         return new SiteException(Kind.BUSY, "the messages of " + MirrorParts.text(queue) + " changed meanwhile");
     }
@@ -59,7 +59,7 @@ public final class SiteException extends RuntimeException {
         return kind;
     }
 
-    /// Whether the same request may succeed later without an operator.
+    /// Returns whether the same request may succeed later without an operator's action.
     boolean isTransient() {
         return kind == Kind.UNREACHABLE || kind == Kind.BUSY;
     }

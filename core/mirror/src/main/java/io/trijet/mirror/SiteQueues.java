@@ -28,22 +28,22 @@ import java.util.concurrent.CompletableFuture;
 
 /// Requests for the queues of one cluster. It reads as consumer group `reader`.
 record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer timer, Tuning tuning) {
-    /// Brokers return fewer by default.
+    /// The number of messages requested per pull. Brokers return fewer by default.
     private static final Tunable MAX_MESSAGES = new Tunable("SiteQueues.MAX_MESSAGES", 1_000, 4);
-    /// RocketMQ 5.0.0. Earlier brokers ignore `setZeroIfNotFound`.
+    /// The version code of RocketMQ 5.0.0. Earlier brokers ignore `setZeroIfNotFound`.
     private static final int FIRST_EXACT_OFFSET_VERSION = 413;
     private static final long WAIT_MILLIS = 15_000;
     private static final long PULL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
-    /// A send has time for a link of 50 KB/s.
+    /// The timeout added to a send per byte, which allows for a link of 50 KB/s.
     private static final long NANOS_PER_BYTE = 20_000;
     private static final Set<Integer> NO_MESSAGES =
             Set.of(ResponseCode.PULL_NOT_FOUND, ResponseCode.PULL_RETRY_IMMEDIATELY, ResponseCode.PULL_OFFSET_MOVED);
 
-    /// The answer to a pull. `end` is the queue's, as far as the replica that answered has it. `isMoved`: the offset
-    /// that was asked for is none of the queue's.
+    /// The response to a pull. `end` is the end of the queue on the responding replica. `isMoved` is true if the
+    /// requested offset is outside the queue.
     record Pulled(List<StoredMessage> messages, long nextOffset, long begin, long end, boolean isMoved) {}
 
-    /// The offsets of a queue. All that was acknowledged before it was asked for lies below `end`.
+    /// The offset range of a queue. Every message acknowledged before the query lies below `end`.
     record Extent(long begin, long end) {}
 
     CompletableFuture<Pulled> read(MessageQueue queue, long offset) {
@@ -54,12 +54,13 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return pull(queue, offset, maxCount, 0);
     }
 
-    /// Waits some seconds if there is nothing from there on yet.
+    /// Pulls from the offset with a long poll.
     CompletableFuture<Pulled> await(MessageQueue queue, long offset) {
         return pull(queue, offset, tuning.get(MAX_MESSAGES), WAIT_MILLIS);
     }
 
-    /// After a forced recovery, nodes of earlier versions move every reader except the tools back from valid offsets.
+    /// Pulls as `reader`, and retries as the tools' group if a valid offset is reported as moved. After a forced
+    /// recovery, nodes of earlier versions report that to every other group.
     private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int max, long waitMillis) {
         return pull(reader, queue, offset, max, waitMillis)
                 .thenCompose(pulled -> pulled.isMoved && offset >= pulled.begin && offset <= pulled.end
@@ -119,10 +120,10 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
                 });
     }
 
-    /// Returns the offset of the first.
+    /// Sends a batch, and returns the queue offset of its first message.
     CompletableFuture<Long> send(MessageQueue queue, CopyBatch batch, long nowMillis) {
         var first = batch.parts().getFirst();
-        // A batch is larger than its message, which may be as large as the destination allows.
+        // A single message is not wrapped in a batch, whose overhead could exceed the destination's size limit.
         boolean isBatch = batch.parts().size() > 1;
         var properties = (isBatch ? MessageProperties.NONE : first.properties()).with(PropertyNames.WAIT, "true");
         return send(
@@ -165,19 +166,19 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return offset(queue, RequestCode.GET_MIN_OFFSET, about(queue)).thenCombine(end(queue), Extent::new);
     }
 
-    /// Of the first message that was stored at that time or later.
+    /// Returns the offset of the first message that was stored at the given time or later.
     CompletableFuture<Long> offsetAt(MessageQueue queue, long epochMillis) {
         return offset(
                 queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, about(queue).add("timestamp", epochMillis));
     }
 
-    /// Where the group goes on; -1 if it has never said.
+    /// Returns the group's committed offset, or -1 if it has none.
     CompletableFuture<Long> committed(String group, MessageQueue queue) {
         return queryCommitted(group, queue, answer -> SiteCalls.number(answer, "offset"));
     }
 
-    /// Also -1 for a 0 from RocketMQ 4, which reports that for a missing offset while the first message is in memory.
-    /// Later such a group would start at the end.
+    /// Returns the committed offset like `committed`, but also -1 if RocketMQ 4 reports 0. It reports 0 for a
+    /// missing offset while the first message is in memory; later such a group would start at the end.
     CompletableFuture<Long> surelyCommitted(String group, MessageQueue queue) {
         return queryCommitted(group, queue, answer -> {
             long offset = SiteCalls.number(answer, "offset");
@@ -191,7 +192,8 @@ record SiteQueues(SiteCalls calls, String reader, SharedPages pages, MirrorTimer
         return Steps.orIf(asked, SiteException.Kind.NOT_FOUND, -1L);
     }
 
-    /// The answer comes before the offset is safe; that of `committed` does not.
+    /// Commits the group's offset. The response may arrive before the offset is durable; read it back with
+    /// `committed` to confirm.
     CompletableFuture<Long> commit(String group, MessageQueue queue, long offset) {
         return calls.leader(
                 queue.brokerName(),

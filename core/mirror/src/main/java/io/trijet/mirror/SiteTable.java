@@ -22,7 +22,8 @@ import java.util.function.Function;
 record SiteTable(SiteCalls calls, String namespace) {
     static final int MAX_VALUE_LENGTH = 4_096;
 
-    /// Passes on the entries of every name server that responds; none if this user may not read them.
+    /// Passes the entries of every responding name server to `entries`. Returns false if this user may not read
+    /// them.
     CompletableFuture<Boolean> read(BiConsumer<String, String> entries) {
         return query(RequestCode.GET_KVLIST_BY_NAMESPACE, Fields.of("namespace", namespace), answer -> {
             KvTable.fromJson(Json.read(answer.body())).table().forEach(entries);
@@ -30,7 +31,8 @@ record SiteTable(SiteCalls calls, String namespace) {
         });
     }
 
-    /// The same for one key.
+    /// Passes the value of one key on every responding name server to `values`. Returns false if this user may not
+    /// read it.
     CompletableFuture<Boolean> read(String key, Consumer<String> values) {
         return query(RequestCode.GET_KV_CONFIG, Fields.of("namespace", namespace, "key", key), answer -> {
             Optional.ofNullable(answer.fields().get("value")).ifPresent(values);
@@ -49,7 +51,7 @@ record SiteTable(SiteCalls calls, String namespace) {
         return atSome(address -> calls.nameServer(address, RequestCode.PUT_KV_CONFIG, fields, _ -> true));
     }
 
-    /// Asks all, and fails if none does it.
+    /// Sends a request to every name server, and fails only if all of them fail.
     private CompletableFuture<Boolean> atSome(Function<Address, CompletableFuture<Boolean>> ask) {
         var failures = new ArrayList<SiteException>();
         return Steps.all(

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /// Loops and branches over asynchronous work. Loops neither grow the stack nor retain earlier iterations.
 final class Steps {
-    /// With these an election is waited for.
+    /// The maximum number of attempts, which together outlast a leader election.
     private static final int TRIES = 10;
     private static final long BETWEEN_TRIES_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -25,7 +25,7 @@ final class Steps {
         return completedFuture(null);
     }
 
-    /// Takes `step` again and again, until it has a result or fails.
+    /// Repeats `step` until it returns a result or fails.
     static <T> CompletableFuture<T> until(Supplier<CompletableFuture<Optional<T>>> step) {
         var result = new CompletableFuture<T>();
         goOn(step, result);
@@ -45,7 +45,7 @@ final class Steps {
         }
     }
 
-    /// Takes `step` as long as `holds`, or until it fails.
+    /// Repeats `step` while `holds` is true, or until it fails.
     static CompletableFuture<Void> during(BooleanSupplier holds, Supplier<CompletableFuture<?>> step) {
         return Steps.<Boolean>until(() -> holds.getAsBoolean()
                         ? step.get().thenApply(_ -> Optional.empty())
@@ -53,20 +53,20 @@ final class Steps {
                 .thenAccept(_ -> {});
     }
 
-    /// All at once. It ends when all have, and fails if one has.
+    /// Runs `work` for all items concurrently. Completes when all have completed, and fails if one has failed.
     static <T, R> CompletableFuture<List<R>> all(Collection<T> items, Function<T, CompletableFuture<R>> work) {
         var begun = items.stream().map(work).toList();
         return CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> begun.stream().map(CompletableFuture::join).toList());
     }
 
-    /// One after the other, until one fails.
+    /// Runs `work` for the items sequentially, and stops at the first failure.
     static <T> CompletableFuture<Void> inTurn(List<T> items, Function<T, CompletableFuture<?>> work) {
         var left = items.iterator();
         return during(left::hasNext, () -> work.apply(left.next()));
     }
 
-    /// Repeats `work` a few times after a `SiteException`, unless it lacks permission.
+    /// Runs `work`, and retries it a few times after a `SiteException` other than a missing permission.
     static <T> CompletableFuture<T> patiently(MirrorTimer timer, Supplier<CompletableFuture<T>> work) {
         return patiently(TRIES, timer, work);
     }
@@ -79,7 +79,7 @@ final class Steps {
         });
     }
 
-    /// Goes on with `instead` after a `SiteException`.
+    /// Returns the result of `work`, or continues with `instead` if it fails with a `SiteException`.
     static <T> CompletableFuture<T> orElse(
             CompletableFuture<T> work, Function<SiteException, CompletableFuture<T>> instead) {
         return work.exceptionallyCompose(failure -> {
@@ -90,7 +90,7 @@ final class Steps {
         });
     }
 
-    /// Takes one kind of failure for this result.
+    /// Returns the result of `work`, or `result` if it fails with the given kind of `SiteException`.
     static <T> CompletableFuture<T> orIf(CompletableFuture<T> work, SiteException.Kind kind, T result) {
         return orElse(
                 work,

@@ -9,14 +9,14 @@ final class Throttle {
     private final MirrorTimer timer;
     private long freeAtNanos;
 
-    /// 0: no limit.
+    /// Creates a throttle. A `bytesPerSecond` of 0 means unlimited.
     Throttle(long bytesPerSecond, MirrorTimer timer) {
         this.bytesPerSecond = bytesPerSecond;
         this.timer = timer;
         freeAtNanos = timer.nanos();
     }
 
-    /// Completes when these may be sent.
+    /// Reserves bandwidth, and completes when the given number of bytes may be sent.
     CompletableFuture<Void> take(long bytes) {
         if (bytesPerSecond == 0) return Steps.done();
         long now = timer.nanos();

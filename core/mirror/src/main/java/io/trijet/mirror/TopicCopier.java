@@ -19,11 +19,13 @@ import java.util.function.Supplier;
 /// Creates the source's topics at the destination with their type and retention, and reports where these differ. An
 /// existing topic is changed only if it has no type, as when a producer has created it.
 final class TopicCopier {
-    /// What fewer brokers know comes later: RocketMQ has no size, and its version 4 ignores all.
+    /// The attributes that are copied, most widely supported first. RocketMQ has no size limit, and its version 4
+    /// ignores all attributes.
     private static final List<String> ATTRIBUTES =
             List.of(TopicConfig.MESSAGE_TYPE, Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE);
 
-    /// A topic of the source. `isStrict`: it has priorities, and is on one broker name, within which alone they apply.
+    /// A topic of the source. `isStrict` is true for a priority topic on a single broker name; priorities apply
+    /// only within a broker name.
     record Model(TopicConfig config, boolean isStrict) {
         static Model of(SortedMap<String, TopicConfig> byBroker) {
             var config = byBroker.values().stream()
@@ -40,9 +42,10 @@ final class TopicCopier {
 
     private final SiteCatalog destination;
     private final MirrorNotes notes;
-    /// Those that some broker names may still lack.
+    /// The topics whose creation has failed, and which some broker names may therefore lack.
     private final Set<String> unfinished = new HashSet<>();
-    /// Those whose type was sent and has not appeared. A broker that ignores or rejects it is not asked again.
+    /// The topics whose type was sent but has not appeared. A broker that ignores or rejects the type is not sent
+    /// it again.
     private final Set<String> typeSent = new HashSet<>();
 
     TopicCopier(SiteCatalog destination, MirrorNotes notes) {
@@ -50,7 +53,8 @@ final class TopicCopier {
         this.notes = notes;
     }
 
-    /// Returns the destination's topics after that. `whenMissing` gets the name of a topic before it is created.
+    /// Creates the missing topics, sets missing types, and returns all topics of the destination. `whenMissing`
+    /// receives the name of a topic before it is created.
     CompletableFuture<SortedMap<String, SortedMap<String, TopicConfig>>> ensure(
             List<Model> topics, Consumer<String> whenMissing) {
         return destination
@@ -106,7 +110,7 @@ final class TopicCopier {
                 .thenRun(() -> typeSent.add(topic.name()));
     }
 
-    /// A topic that is rejected does not block the others.
+    /// Turns a permanent failure into a notice, so that a rejected topic does not block the others.
     private CompletableFuture<Void> orReport(CompletableFuture<Void> change, String what) {
         return Steps.orElse(change, failure -> {
             if (failure.isTransient()) throw failure;

@@ -46,7 +46,8 @@ final class TopicPairing {
         return List.copyOf(topics.values());
     }
 
-    /// One at a time. Queues are known, and reported, also if the destination does not answer.
+    /// Discovers the source's topics, creates them at the destination and starts new copiers. Calls must not
+    /// overlap. The source's queues appear in reports even if the destination does not respond.
     CompletableFuture<Void> look() {
         return new SiteCatalog(parts.source().calls())
                 .topics()
@@ -70,7 +71,8 @@ final class TopicPairing {
                 }));
     }
 
-    /// RocketMQ omits a broker that is down. If it was down at startup, only the recorded pairs show that it exists.
+    /// Warns about broker names that have recorded pairs, but that the source has not listed. RocketMQ omits a
+    /// broker that is down, so only the pairs reveal one that was down at startup.
     private void reportUnlisted(String key, String pairs) {
         if (PairRegistry.topicOf(key, parts.name()).filter(this::isWanted).isEmpty()) return;
         for (var broker : QueuePairs.parse(pairs).bySource().keySet())
@@ -110,7 +112,8 @@ final class TopicPairing {
         return written.thenRun(() -> topic.pair(pairs, shared).forEach(runner));
     }
 
-    /// Mirrors of earlier versions needed no such permission.
+    /// Warns once that the destination rejects the pairs, and lets copying continue, because mirrors of earlier
+    /// versions needed no permission to store them.
     private CompletableFuture<Boolean> notRecorded(SiteException failure) {
         if (failure.isTransient()) throw failure;
         if (!isRejectionReported)

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /// Warns of groups that consume a mirrored topic, but that the source does not list. Their offsets are not copied:
 /// the group may never have been created, but may also be deleted, or hidden from this user.
 final class UnlistedGroups {
-    /// A broker searches all its offsets for each topic.
+    /// The number of topics checked per round. It is small because a broker scans all its offsets for each topic.
     private static final int TOPICS_PER_ROUND = 8;
 
     private final MirrorParts parts;
