@@ -9,27 +9,27 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// The bytes after the last good record: tells a torn write from damage, and finds how far the log was written. Blocks;
-/// for recovery only.
+/// Examines the bytes after the last good record: distinguishes a torn write from damage, and finds how far the log was
+/// written. Blocks; for recovery only.
 ///
 /// The log is written over zeros, and a disk writes a sector completely or not at all. A torn write therefore leaves
 /// zeros in the bad record, up to the end of a sector. Any other bad record was once complete, and may have been
 /// acknowledged.
 final class BrokenTail {
-    /// So many zeros in a row end a segment's records.
+    /// The number of consecutive zero bytes after which the rest of a segment is considered unwritten.
     private static final int GAP_BYTES = 1 << 18;
 
     private final SegmentFiles files;
     private final long from;
     private final MemorySegment sector = MemorySegment.ofArray(new byte[SECTOR_BYTES]);
 
-    /// `from` is the position of the first bad record.
+    /// Creates the tail that starts at `from`, the position of the first invalid record.
     BrokenTail(SegmentFiles files, long from) {
         this.files = files;
         this.from = from;
     }
 
-    /// The position after the last byte that is not zero or cannot be read; `from` if there is none.
+    /// Returns the position after the last non-zero or unreadable byte, or `from` if there is none.
     long end() throws IOException {
         long end = from;
         for (long start = from; files.available(start) > 0; start = files.segmentEnd(start)) {
@@ -49,7 +49,7 @@ final class BrokenTail {
         return end;
     }
 
-    /// True if writes that never reached the disk explain the bad record.
+    /// Returns true if the invalid record can be explained by writes that never reached the disk.
     boolean isTorn() throws IOException {
         long available = files.available(from);
         if (available < RecordLayout.HEADER_BYTES) return true;
@@ -69,7 +69,7 @@ final class BrokenTail {
         return hasHole || end() < recordEnd;
     }
 
-    /// The record's length, or that of a header if the header is obviously wrong.
+    /// Returns the record's length, or the header size if the header is obviously invalid.
     private long trustedLength(MemorySegment header) {
         int length = RecordLayout.length(header, 0);
         boolean isTrusted = RecordLayout.position(header, 0) == from
@@ -78,7 +78,8 @@ final class BrokenTail {
         return isTrusted ? length : RecordLayout.HEADER_BYTES;
     }
 
-    /// True if the next record begins within this one, in the sector of `at`: this one's length is wrong.
+    /// Returns true if the next record starts inside the invalid record, in the sector of `at`. That proves that
+    /// the invalid record's length field is corrupt.
     private boolean holdsSuccessor(long at, long recordEnd, int crc) throws IOException {
         long size = Math.min(sectorEnd(at) - at + RecordLayout.HEADER_BYTES, files.available(at));
         var bytes = MemorySegment.ofArray(new byte[(int) size]);
@@ -95,7 +96,8 @@ final class BrokenTail {
         return SectorSalvage.readUntilUnreadable(files::read, at, sector.asSlice(0, 1)) == 1;
     }
 
-    /// The bytes from `at` to the end of its sector, without trailing zeros. All of them if they cannot be read.
+    /// Returns the number of bytes from `at` to the end of its sector, excluding trailing zeros. Unreadable bytes
+    /// count as written.
     private long writtenBytes(long at) throws IOException {
         var part = sector.asSlice(0, Math.min(sectorEnd(at) - at, files.available(at)));
         long count = part.byteSize();

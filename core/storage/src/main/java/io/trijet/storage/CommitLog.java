@@ -41,7 +41,7 @@ public final class CommitLog implements Log {
 
     private boolean isClosed;
     private Listener listener = new SilentListener();
-    /// The failure after which nothing is written any more; null while there is none.
+    /// The disk failure that stopped all writes; null if none has occurred.
     private @Nullable IOException failure;
 
     private static final class SilentListener implements Listener {
@@ -79,8 +79,8 @@ public final class CommitLog implements Log {
         recovered.corruptRanges().forEach(damage.ranges()::found);
     }
 
-    /// Creates the files of an empty log. Durable on return; what is there already stays (a format that was
-    /// interrupted is simply done again).
+    /// Creates the files of an empty log, durably. Existing files are kept, so an interrupted format can be
+    /// repeated.
     public static void format(StorageContext context, LogIdentity identity, StorageConfig config) throws IOException {
         Recovery.checkNames(context.disk().directory(DIRECTORY), config.segmentBytes());
         LogHistory.format(new StoredValue(context.disk(), LogHistory.NAME), identity.origin(), context.clock());
@@ -124,8 +124,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Discards the lost range of a closed log, because an operator accepts the loss. Its member counts again without
-    /// those bytes. False if there is no such range.
+    /// Discards the lost range of a closed log because an operator accepts the loss. The replica then counts toward
+    /// the quorum again without those bytes. Returns false if there is no lost range.
     public static boolean acceptLoss(Disk shard) throws IOException {
         var notes = new RecoveryNotes(shard);
         if (notes.damage().isEmpty()) return false;
@@ -133,7 +133,7 @@ public final class CommitLog implements Log {
         return true;
     }
 
-    /// The segments, oldest first, for retention.
+    /// Returns the range and age of each segment, oldest first, for retention.
     public List<SegmentInfo> segments() {
         var found = new ArrayList<SegmentInfo>();
         long end = reads.writtenEnd();
@@ -146,7 +146,7 @@ public final class CommitLog implements Log {
         return found;
     }
 
-    /// The point that the log's first record follows.
+    /// Returns the point that the log's first record follows.
     public LogPoint startPoint() {
         return history.base();
     }
@@ -255,7 +255,7 @@ public final class CommitLog implements Log {
         public void reached(LogPoint point) {
             long generation = rounds.generation();
             listener.persisted(point.position());
-            // The listener may have cut the log, or written to it and failed.
+            // The listener may have truncated the log, or attempted a write that failed.
             if (failure == null && generation == rounds.generation()) remember(point);
         }
 
@@ -265,7 +265,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Called after the listener was notified, since only the next start needs this.
+    /// Advances the durable mark and does the other follow-up work of an fsync. Runs after the listener was
+    /// notified, because only the next startup needs the mark.
     private void remember(LogPoint point) {
         try {
             restartPoint.moveTo(point);
@@ -284,7 +285,8 @@ public final class CommitLog implements Log {
 
     // ---- failure
 
-    /// Throws if a write or an fsync has failed, including those of `close`. Called first in every change.
+    /// Throws if a write or an fsync has failed, including those of `close`. Every method that modifies the log
+    /// calls this first.
     public void rejectAfterFailure() throws IOException {
         assert context.lane().isCurrent() : "modified outside of its lane";
         if (failure != null)
@@ -354,7 +356,8 @@ public final class CommitLog implements Log {
         cacheRelease.cutTo(point.position());
     }
 
-    /// Where the log begins after `deleteBelow(position)`: whole segments go, and never the last one.
+    /// Returns the log's start position after `deleteBelow(position)`. Only whole segments are deleted, and never
+    /// the last one.
     public long startAfterDeleting(long position) {
         long below = Math.min(position, persistedEnd());
         long start = Math.min(segments.startOf(below), segments.startOf(Math.max(persistedEnd() - 1, 0)));
@@ -427,7 +430,7 @@ public final class CommitLog implements Log {
         return checked(() -> reads.view(position, maxBytes));
     }
 
-    /// Sets where records below the log's start are read.
+    /// Sets the source of records below the log's start.
     public void continueInto(OlderRecords records) {
         older.from(records);
     }
@@ -455,7 +458,7 @@ public final class CommitLog implements Log {
         LogView read() throws CorruptRecordException;
     }
 
-    /// Reports a damaged record to the scrubber, which finds the extent of the damage.
+    /// Performs a read. If the record is corrupt, reports it to the scrubber, which finds the extent of the damage.
     private LogView checked(Reading reading) throws CorruptRecordException {
         try {
             return reading.read();
@@ -484,12 +487,12 @@ public final class CommitLog implements Log {
         return damage.all();
     }
 
-    /// Has the scrubber check these files as well.
+    /// Registers additional files for the scrubber to check.
     public void scrubAlso(ScrubbedFiles files) {
         damage.scrubber().include(files);
     }
 
-    /// Has the scrubber share its rate with those of the node's other logs.
+    /// Sets the rate limiter that the scrubber shares with the scrubbers of the node's other logs.
     public void scrubAt(ScrubPace pace) {
         damage.scrubber().share(pace);
     }
@@ -534,7 +537,8 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Writes and fsyncs what is not durable yet. On the lane, or once the lane has terminated.
+    /// Writes and fsyncs all pending records, and closes the files. Must be called on the lane, or after the lane
+    /// has terminated.
     @Override
     public void close() {
         isClosed = true;
@@ -555,8 +559,8 @@ public final class CommitLog implements Log {
         for (var segment : segments.list())
             if (segment.fsynced() < Math.min(segment.end(), end()))
                 segment.file().fsync();
-        // An fsync in progress may still fail, so only what is known to be durable counts. The next start
-        // checks the rest.
+        // An fsync in flight may still fail, so the mark covers only bytes known to be durable. Recovery checks the
+        // rest.
         restartPoint.endAt(rounds.isIdle() ? lastPoint() : rounds.persisted());
     }
 }

@@ -7,8 +7,8 @@ package io.trijet.storage;
 /// must follow `before` and end with the checksum of `after`, so only the exact records that were lost can fit. Until
 /// they are repaired the range is neither served nor skipped, and this member does not count toward the quorum.
 public record CorruptRange(LogPoint before, LogPoint after, String file, String why) {
-    /// Larger ranges are not repaired in place: the next start cuts the log there, and everything from there
-    /// on is fetched again.
+    /// The size of the largest range that is repaired in place. For a larger one, the next startup truncates the
+    /// log at the range, and the rest is refetched.
     public static final long MAX_BYTES = 64L << 20;
 
     public long bytes() {

@@ -32,12 +32,14 @@ final class CorruptRangeFinder {
     private int stored;
     private int previous;
     private long term;
-    // True after a bad record. `lookFrom` is where the search continues if the current candidate is no record.
+    // True while searching for a valid record after a corrupt one. The search continues at `lookFrom` if the
+    // current candidate is invalid.
     private boolean isLost;
     private long lookFrom;
     private String why = "";
 
-    /// `termBefore` gives the term of the record that ends at a position.
+    /// Creates a finder for the log between two points. `termBefore` returns the term of the record that ends at a
+    /// position.
     CorruptRangeFinder(LogPoint from, LogPoint until, long segmentBytes, LongUnaryOperator termBefore) {
         this.point = from;
         this.until = until;
@@ -50,17 +52,17 @@ final class CorruptRangeFinder {
         return cursor >= until.position() && record == NOWHERE;
     }
 
-    /// Position of the next byte to pass in.
+    /// Returns the position of the next byte to pass to `take`.
     long next() {
         return cursor;
     }
 
-    /// How many bytes from there on may be passed in: no piece crosses a segment.
+    /// Returns the maximum size of the next chunk. A chunk must not cross a segment boundary.
     long room() {
         return Math.min(segmentEnd(cursor), until.position()) - cursor;
     }
 
-    /// Everything before is checked: sound, or reported as corrupt.
+    /// Returns the position below which every record was either verified or reported as corrupt.
     long soundUntil() {
         return point.position();
     }
@@ -69,15 +71,15 @@ final class CorruptRangeFinder {
         return isLost;
     }
 
-    /// The ranges found since the last call.
+    /// Returns the ranges found since the last call.
     List<CorruptRange> takeFound() {
         var taken = List.copyOf(found);
         found.clear();
         return taken;
     }
 
-    /// Checks the bytes from `next` on and consumes as many as it can: at least a header's, unless less than
-    /// that is left of the segment.
+    /// Checks a chunk that starts at `next`, consuming as much of it as possible: at least one header's length,
+    /// unless less remains in the segment.
     void take(MemorySegment bytes) {
         var buffer = bytes.asByteBuffer();
         long start = cursor;
@@ -167,13 +169,13 @@ final class CorruptRangeFinder {
         cursor = from;
     }
 
-    /// The candidate is no record: tries the next boundary.
+    /// Rejects the current candidate and moves to the next 8-byte boundary.
     private void tryNext() {
         cursor = lookFrom;
         lookFrom += RecordLayout.ALIGNMENT;
     }
 
-    /// No record fits between here and the end of the segment, or of the range to check.
+    /// Called when no record fits between the cursor and the end of the segment or of the checked range.
     private void noRoom() {
         if (!isLost) lose("no record fits there", cursor + RecordLayout.ALIGNMENT);
         cursor = Math.min(segmentEnd(cursor), until.position());

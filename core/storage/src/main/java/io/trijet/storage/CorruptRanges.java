@@ -33,13 +33,13 @@ final class CorruptRanges {
         this.failed = failed;
     }
 
-    /// Oldest first.
+    /// Returns the known corrupt ranges, oldest first.
     List<CorruptRange> known() {
         return published;
     }
 
-    /// Adds a range. One that begins below the log's start is ignored: retention deleted it during the search,
-    /// and any remainder is found again from the new start.
+    /// Adds a corrupt range. A range that starts below the log's start is ignored: retention deleted it during the
+    /// search, and any remainder is found again from the new start.
     void found(CorruptRange corruptRange) {
         boolean isGone = corruptRange.before().position() < files.base().position();
         if (isGone || known.contains(corruptRange)) return;
@@ -57,7 +57,8 @@ final class CorruptRanges {
         note(corruptRange.before().position());
     }
 
-    /// Makes the next start check from this position's segment on. One note covers all later damage.
+    /// Stores a note that makes the next startup verify the log from the segment of `position` on. One note covers
+    /// all later damage.
     void note(long position) {
         store(() -> notes.suspected(files.segments().startOf(position)));
     }
@@ -74,8 +75,9 @@ final class CorruptRanges {
         }
     }
 
-    /// False, with nothing written, if these are not the missing records. True once they are being written;
-    /// the range stays known until they are durable and were read again.
+    /// Starts to overwrite a corrupt range with `records`. Returns true if a repair is in progress, or false,
+    /// without writing, if they are not the missing records. The range stays listed until the records are durable
+    /// and were read back.
     boolean repair(CorruptRange corruptRange, MemorySegment records) throws IOException {
         if (isRepairing) return true;
         if (!known.contains(corruptRange) || !files.fits(corruptRange, records)) return false;
@@ -153,13 +155,13 @@ final class CorruptRanges {
         if (known.isEmpty()) store(notes::clearSuspect);
     }
 
-    /// The log now ends at `end`: drops ranges above it. One that crosses it is found again from the stored
-    /// note.
+    /// Drops the ranges above `end`, where the log is truncated. A range that crosses `end` is found again through
+    /// the stored note.
     void cutTo(long end) {
         if (known.removeIf(corruptRange -> corruptRange.after().position() > end)) publish();
     }
 
-    /// The log now begins at `start`: drops ranges below it.
+    /// Drops the ranges below the log's new start.
     void deleteBelow(long start) {
         if (known.removeIf(corruptRange -> corruptRange.before().position() < start)) publish();
     }

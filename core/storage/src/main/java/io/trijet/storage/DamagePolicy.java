@@ -8,8 +8,8 @@ public enum DamagePolicy {
     /// Leaves the damaged records in place as `CommitLog.corruptRanges` until they are repaired from a
     /// replica. If their extent is unknown or too large, does the same as `CUT`.
     REPAIR,
-    /// Moves everything from the first damaged record on to `diverged/` and ends the log before it. Until the
-    /// log has been fetched from a leader up to its former end (`CommitLog.damage` is empty again) this member
-    /// has less than it promised: it must not lead, vote or confirm a promotion.
+    /// Truncates the log before the first damaged record and moves the tail to `diverged/`. Until the tail has been
+    /// refetched from a leader (`CommitLog.damage` is empty again), this replica lacks records that it
+    /// acknowledged, so it must not lead, vote or confirm a promotion.
     CUT
 }

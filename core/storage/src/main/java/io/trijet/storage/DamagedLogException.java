@@ -17,7 +17,7 @@ public final class DamagedLogException extends IOException {
         this.position = position;
     }
 
-    /// Start of the first damaged record; everything below it is sound.
+    /// Returns the position of the first damaged record. The log below it is intact.
     public long position() {
         return position;
     }

@@ -40,22 +40,22 @@ public final class DataDirectory {
         }
     }
 
-    /// What to do about a directory that its node cannot use. True in every mode, and whatever the others are like:
-    /// nothing is lost by it.
+    /// Advice for the operator of a node that cannot use its data directory. Following it loses no data, in any
+    /// replication mode and whatever the state of the other nodes.
     public static final String REPLACEMENT = "Delete nothing. If the other nodes are running and have a leader,"
             + " move this data directory aside, run 'trijet format' and start the node:"
             + " it replicates their data. Otherwise keep the directory," + " and see recovery.md in the documentation";
 
     private DataDirectory() {}
 
-    /// The identity of the directory; empty if it is not formatted. Damage, or another format, is an
-    /// `IOException` that says what to do.
+    /// Returns the directory's identity, or empty if it is not formatted. Throws an `IOException` with advice if
+    /// `VERSION` is corrupt or has an unsupported format.
     public static Optional<Identity> identity(Disk root) throws IOException {
         if (!root.exists(VERSION)) return Optional.empty();
         var text = new String(root.read(VERSION).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
         int last = text.lastIndexOf("checksum=");
         var values = parse(text);
-        // Checked first, because another format may have another checksum.
+        // The format is checked first, because another format may use a different checksum.
         String format = values.getOrDefault("format", "");
         if (format.matches("[0-9]+") && !format.equals(String.valueOf(FORMAT)))
             throw new IOException("the data directory has format " + format + ", but this version reads format "
@@ -76,7 +76,7 @@ public final class DataDirectory {
         }
     }
 
-    /// Rejects a directory that has an identity.
+    /// Throws if the directory is already formatted.
     public static void checkUnformatted(Disk root) throws IOException {
         var found = identity(root);
         if (found.isPresent()) throw new IOException("the data directory is already formatted, for " + found.get());
@@ -108,8 +108,7 @@ public final class DataDirectory {
         root.fsyncNames();
     }
 
-    /// The same identity of a directory that now has these shards, of which it had the first ones. Durable on
-    /// return.
+    /// Replaces the shard list in the directory's identity, durably. The old list must be a prefix of `shards`.
     public static void grow(Disk root, Identity found, List<String> shards) throws IOException {
         write(
                 root,
@@ -122,14 +121,15 @@ public final class DataDirectory {
                         shards));
     }
 
-    /// Locks the directory for this process and compares its identity with the expected one. The directory id
-    /// is not compared, and an empty expected cluster id matches any. Each difference is an `IOException` that
-    /// says what to do. Returns the identity.
+    /// Locks the directory for this process and compares its identity with the expected one. The directory id is
+    /// not compared, and an empty expected cluster id matches any. Returns the stored identity, or throws an
+    /// `IOException` with advice on a mismatch.
     public static Identity take(Disk root, Identity expected, String holder) throws IOException {
         return take(root, expected, List.of(), holder);
     }
 
-    /// The same, and the directory may lack the last shards if they are among the `added` ones.
+    /// Locks the directory and checks its identity like the other overload, but allows the last shards to be
+    /// missing if they are in `added`.
     public static Identity take(Disk root, Identity expected, Collection<String> added, String holder)
             throws IOException {
         if (!root.lock(LOCK, holder)) {
@@ -155,7 +155,7 @@ public final class DataDirectory {
     }
 
     private static boolean lacksOnly(Collection<String> added, List<String> found, List<String> expected) {
-        // One that was formatted before shards had names has the first.
+        // A directory that was formatted before shards had names contains the first shard.
         int count = Math.max(1, found.size());
         return count < expected.size()
                 && (found.isEmpty() || expected.subList(0, count).equals(found))
@@ -178,7 +178,7 @@ public final class DataDirectory {
                 + ": use another directory, the previous configuration, or --fresh to start over without this data");
     }
 
-    /// The directory of one shard's log, indexes and checkpoints.
+    /// Returns the directory of one shard's log, indexes and checkpoints.
     public static Disk shard(Disk root, int shardNumber) throws IOException {
         return root.directory(SHARD + shardNumber);
     }
@@ -196,7 +196,8 @@ public final class DataDirectory {
         return values;
     }
 
-    /// Empty in a directory that was formatted before shards had names: such a directory has one shard.
+    /// Returns the shard names. The list is empty for a directory that was formatted before shards had names, which
+    /// contains one shard.
     private static List<String> shards(Map<String, String> values) {
         var names = values.get("groups");
         return names == null ? List.of() : List.of(names.split(",", -1));

@@ -11,7 +11,7 @@ public record DivergedLimits(long bytes, int count) {
         if (count < 1) throw new IllegalArgumentException("diverged-count must be at least 1, was " + count);
     }
 
-    /// 4 GiB, 100 files.
+    /// Returns the default limits: 4 GiB and 100 files.
     public static DivergedLimits defaults() {
         return new DivergedLimits(4L << 30, 100);
     }

@@ -42,8 +42,8 @@ final class DivergedTails {
 
     private DivergedTails() {}
 
-    /// Copies `[point.position, end)` to `diverged/`. Durable on return. Unreadable bytes become noise.
-    /// Then deletes the oldest files above `limits`.
+    /// Copies `[point.position, end)` to `diverged/`. Durable on return. Unreadable bytes are replaced with
+    /// pseudo-random ones. Then deletes the oldest files while `limits` are exceeded.
     static void keep(StorageContext context, DivergedLimits limits, SegmentFiles source, LogPoint point, long end)
             throws IOException {
         var disk = context.disk().directory(DIRECTORY);
@@ -138,7 +138,7 @@ final class DivergedTails {
         return (int) crc.getValue();
     }
 
-    /// The tail's records, checked.
+    /// Reads the records of a saved tail and verifies its checksum.
     static MemorySegment content(Disk shard, LogInspection.Kept kept) throws IOException {
         var bytes = shard.directory(DIRECTORY).read(kept.file());
         if (!kept.isWhole() || bytes.byteSize() < HEADER_BYTES + kept.bytes())
@@ -151,7 +151,7 @@ final class DivergedTails {
         return content;
     }
 
-    /// The kept tails in a shard's directory, oldest position first.
+    /// Lists the saved tails in a shard's directory, ordered by position.
     static List<LogInspection.Kept> list(Disk shard) throws IOException {
         var disk = shard.directory(DIRECTORY);
         var found = new ArrayList<LogInspection.Kept>();

@@ -39,7 +39,7 @@ public final class DuplicatedValue {
     private final String name;
     private Optional<byte[]> value = Optional.empty();
     private long sequence;
-    /// The copy that is rewritten first: never the only good one.
+    /// The index of the copy that is overwritten first. It is never the only intact copy.
     private int first;
     private boolean isInPlace;
 
@@ -90,7 +90,7 @@ public final class DuplicatedValue {
                 && copy.get(INT, CRC) == checksum(copy, length);
     }
 
-    /// The last stored value; empty if there is none.
+    /// Returns the last stored value; empty if there is none.
     public Optional<byte[]> value() {
         return value;
     }
@@ -107,7 +107,7 @@ public final class DuplicatedValue {
         value = Optional.of(changed);
     }
 
-    /// A whole page, because a part of an unreadable page cannot be written.
+    /// Encodes the value as a whole page, because an unreadable page cannot be partially overwritten.
     private MemorySegment encoded(byte[] changed) {
         var copy = MemorySegment.ofArray(new byte[DISTANCE]);
         copy.set(INT, 0, MAGIC);

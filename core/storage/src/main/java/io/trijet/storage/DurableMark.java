@@ -50,7 +50,8 @@ final class DurableMark implements AutoCloseable {
     private static final int START_BYTES = 16;
     private static final int SLOT_DISTANCE = 4096;
     private static final int FILE_BYTES = 2 * SLOT_DISTANCE;
-    /// The most terms that fit into the mark. If more are not stored yet the mark does not move.
+    /// The maximum number of terms in a slot. The mark does not advance while more terms than this are missing from
+    /// the stored history.
     static final int MAX_YOUNG_TERMS = (SLOT_DISTANCE - YOUNG_STARTS) / START_BYTES;
 
     /// Content of one slot.
@@ -123,13 +124,13 @@ final class DurableMark implements AutoCloseable {
         file.fsync();
     }
 
-    /// Writes the whole page, because a part of an unreadable page cannot be written.
+    /// Zeroes a slot's whole page, because an unreadable page cannot be partially overwritten.
     private static void clear(DiskFile file, int index) throws IOException {
         file.write((long) index * SLOT_DISTANCE, MemorySegment.ofArray(new byte[SLOT_DISTANCE]));
         file.fsync();
     }
 
-    /// The stored position, for inspection; empty if both slots are damaged.
+    /// Returns the stored position, for inspection; empty if both slots are damaged.
     static Optional<LogPoint> inspect(Disk disk) throws IOException {
         try (var file = disk.open(NAME)) {
             var slots = slots(file);
@@ -149,7 +150,8 @@ final class DurableMark implements AutoCloseable {
         return List.of(readSlot(file, 0), readSlot(file, 1));
     }
 
-    /// A slot that was never written is valid: its sequence is 0, below every mark.
+    /// Reads a slot, or returns empty if it is corrupt. A slot that was never written is valid and has sequence 0,
+    /// which is lower than that of any mark.
     private static Optional<Slot> readSlot(DiskFile file, int index) throws IOException {
         var bytes = MemorySegment.ofArray(new byte[SLOT_DISTANCE]);
         long offset = (long) index * SLOT_DISTANCE;
@@ -163,7 +165,7 @@ final class DurableMark implements AutoCloseable {
         return Optional.of(new Slot(bytes.get(LONG, SEQUENCE), point, young(bytes)));
     }
 
-    /// An unreadable slot counts as damaged.
+    /// Reads a slot's bytes into `target`. Returns false on a read error, in which case the slot counts as corrupt.
     private static boolean canRead(DiskFile file, long offset, MemorySegment target) {
         try {
             file.read(offset, target);
@@ -226,15 +228,15 @@ final class DurableMark implements AutoCloseable {
         return point;
     }
 
-    /// False while more terms wait to be stored than the mark can carry.
+    /// Returns true if the terms that are missing from the stored history fit into a slot.
     boolean canMove() {
         return history.unstoredBelow(Long.MAX_VALUE)
                 .map(young -> young.starts().size() <= MAX_YOUNG_TERMS)
                 .orElse(true);
     }
 
-    /// Records that the log is durable up to `point`, without waiting. After a crash the stored mark may be
-    /// older, but never too high.
+    /// Records that the log is durable up to `next`, without waiting for an fsync. After a crash the stored mark
+    /// may be older, but never too high.
     void moveTo(LogPoint next) throws IOException {
         assert next.position() >= point.position() : next + " below " + point;
         if (fsyncing) {
@@ -245,7 +247,8 @@ final class DurableMark implements AutoCloseable {
         if (timer == null) timer = context.lane().at(context.clock().nanos() + intervalNanos, this::fsync);
     }
 
-    /// The log now ends at `end`: on return the mark is no higher, and no pending fsync will raise it above that.
+    /// Lowers the mark for a truncation at `end`. On return the mark is at most `end`, and no pending fsync will
+    /// raise it above `end`.
     void cutTo(LogPoint end) throws IOException {
         var next = waiting == null ? point : waiting;
         if (next.position() > end.position()) setDurably(end);

@@ -16,7 +16,7 @@ import java.util.Optional;
 ///
 /// Owned by the log's lane.
 final class FsyncRounds {
-    /// Maximum of rounds under way. Later requests are combined into the next one.
+    /// The maximum number of rounds in flight. Further requests are combined into the next round.
     static final Tunable MAX_ROUNDS = new Tunable("FsyncRounds.MAX_ROUNDS", 32, 1);
 
     private final StorageContext context;
@@ -44,34 +44,34 @@ final class FsyncRounds {
         this.outcome = outcome;
     }
 
-    /// Everything before it survives a power cut.
+    /// Returns the point up to which the log is durable.
     LogPoint persisted() {
         return persisted;
     }
 
-    /// The log failed: fsyncs in progress confirm nothing. Even if a later fsync succeeds, the failed one may have
-    /// lost bytes.
+    /// Stops confirming fsyncs after a disk failure. Even if a later fsync succeeds, the failed one may have lost
+    /// bytes.
     void stop() {
         stopped = true;
     }
 
-    /// True while no fsync is in progress that could still fail.
+    /// Returns true while no fsync is in progress that could still fail.
     boolean isIdle() {
         return waiting.isEmpty();
     }
 
-    /// True if fsyncs have been in progress for longer than `nanos` and none of them has completed.
+    /// Returns true if fsyncs have been in progress for longer than `nanos` and none of them has completed.
     boolean isSlow(long nowNanos, long nanos) {
         return !waiting.isEmpty() && nowNanos - waitingSinceNanos > nanos;
     }
 
-    /// Changes with each cut, so that callers notice if the log was cut meanwhile.
+    /// Returns a counter that increases with each truncation, so that callers can detect one.
     long generation() {
         return generation;
     }
 
-    /// Requests that the log become durable up to `end`, the end of the written bytes. Returns how many bytes that
-    /// fsync covers: 0 if one is already in progress or follows later.
+    /// Requests that the log become durable up to `end`, the end of the written bytes. Returns the number of bytes
+    /// that the new round covers, or 0 if earlier rounds cover them or the request is deferred.
     long ask(LogPoint end) {
         long asked =
                 waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
@@ -84,14 +84,14 @@ final class FsyncRounds {
         return end.position() - asked;
     }
 
-    /// True, once, if a request came while too many rounds were under way.
+    /// Returns whether a request was deferred because too many rounds were in flight, and clears that flag.
     boolean takeWanted() {
         boolean wanted = moreWanted;
         moreWanted = false;
         return wanted;
     }
 
-    /// The log now ends at `end`, or restarts there.
+    /// Invalidates the rounds in flight because the log is truncated at `end` or, if `isNewStart`, reset to it.
     void cutTo(LogPoint end, boolean isNewStart) {
         generation++;
         waiting.clear();
@@ -114,7 +114,7 @@ final class FsyncRounds {
 
             @Override
             public void failed(IOException why) {
-                // Its file may have been closed during the fsync.
+                // A retired segment's file may have been closed during the fsync.
                 if (!segment.isRetired()) outcome.failed(why);
             }
         });

@@ -9,11 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Owned by the log's lane; any thread may end a loan. No result depends on the order of the set.
 final class LentViews {
     private final Set<Loan> open = ConcurrentHashMap.newKeySet();
-    /// The bytes that a truncation waits for. They are not lent again, or new readers could prolong the wait for ever.
+    /// The byte range of a pending truncation. No new views of it are handed out, or readers could delay the
+    /// truncation forever.
     private long recalledFrom;
     private long recalledUntil;
 
-    /// Compared by identity, since several views may show the same bytes.
+    /// One open view. Loans are compared by identity, because several views may cover the same bytes.
     private static final class Loan {
         final long end;
 
@@ -26,7 +27,7 @@ final class LentViews {
         return position < recalledFrom || position >= recalledUntil;
     }
 
-    /// Notes a view that ends at `end`, until the result is run.
+    /// Registers a view that ends at `end`, and returns the action that unregisters it.
     Runnable add(long end) {
         var loan = new Loan(end);
         open.add(loan);
@@ -37,7 +38,8 @@ final class LentViews {
         return open.stream().anyMatch(loan -> loan.end > position);
     }
 
-    /// See `Log.recallViews`.
+    /// Returns true if no open view extends above `position`. Otherwise blocks new views of that range; see
+    /// `Log.recallViews`.
     boolean recall(long position, long logEnd) {
         if (!reachAbove(position)) return true;
         recalledFrom = position;
@@ -49,7 +51,8 @@ final class LentViews {
         recalledUntil = 0;
     }
 
-    /// All files were deleted. Their views keep their bytes, whatever new files hold at the same positions.
+    /// Forgets all views after the log's files were deleted. Views of deleted files are unaffected by new files at
+    /// the same positions.
     void reset() {
         open.clear();
         truncated();

@@ -18,56 +18,62 @@ import java.util.Optional;
 /// An interface, so that the contract of a log can be read separately from its implementation, and only its owner opens
 /// it and sees its segments (`CommitLog`).
 public interface Log extends AutoCloseable {
-    /// Position of the first byte that retention has kept (RocketMQ: `minPhyOffset`).
+    /// Returns the position of the first byte that retention has kept (RocketMQ: `minPhyOffset`).
     long startPosition();
 
-    /// False once closed: nothing can be read or changed any more.
+    /// Returns false once the log is closed and can no longer be read or modified.
     boolean isOpen();
 
-    /// Position after the last appended byte (RocketMQ: `maxPhyOffset`).
+    /// Returns the position after the last appended byte (RocketMQ: `maxPhyOffset`).
     long end();
 
-    /// End of the bytes that are in the file and can be read. The bytes from here to `end` wait for `write`.
+    /// Returns the end of the bytes that were written to the files and can be read. Later bytes, up to `end`, are
+    /// buffered until `write`.
     long writtenEnd();
 
-    /// End of the bytes that survive a power cut (RocketMQ: `flushedWhere`).
+    /// Returns the end of the bytes that survive a power cut (RocketMQ: `flushedWhere`).
     long persistedEnd();
 
-    /// Term, position and checksum of the last record, for comparison with the leader's log.
+    /// Returns the term, position and checksum of the last record, for comparison with the leader's log.
     LogPoint lastPoint();
 
-    /// The `LogPoint` at which the record before `position` ends. `position` must be a record boundary in
+    /// Returns the `LogPoint` at which the record before `position` ends. `position` must be a record boundary in
     /// `[startPosition, writtenEnd]`.
     LogPoint pointAt(long position) throws IOException;
 
-    /// First position of each term in the log, oldest first. Terms increase strictly.
+    /// Returns the first position of each term in the log, oldest first. Terms increase strictly.
     List<TermStart> terms();
 
-    /// Bytes that were lost here and must be fetched again before this member counts. Empty once they have
-    /// been.
+    /// Returns the range that this replica has lost and must refetch before it counts toward the quorum, or empty
+    /// if there is none.
     Optional<LostRange> damage();
 
-    /// Ends `damage` before the log is as long as it was: the rest of the lost range was never acknowledged.
+    /// Clears the lost range (`damage`) before the log has regained its former length, because the rest of the
+    /// range was never acknowledged.
     void refetched();
 
-    /// Damaged ranges that are still in the log, oldest first. This member does not count while there are any.
+    /// Returns the corrupt ranges that are still in the log, oldest first. This replica does not count toward the
+    /// quorum while there are any.
     List<CorruptRange> corruptRanges();
 
-    /// All known damage, for operators: that of kept files, and then the corrupt ranges.
+    /// Returns all known damage, for operators: first the damaged kept files, then the log's corrupt ranges.
     List<DamagedRange> damagedRanges();
 
-    /// How often the scrubber has read the whole durable log, and all kept files, since it was opened.
+    /// Returns the number of complete scrubber passes over the durable log and the kept files since the log was
+    /// opened.
     long scrubPasses();
 
-    /// Replaces a corrupt range by the right records. False, with nothing written, if these are not the right
-    /// ones. The range stays known until the records are durable and were read again.
+    /// Overwrites a corrupt range with `records`. Returns false, without writing, if they are not the missing
+    /// records. The range stays listed until the records are durable and were read back.
     boolean repair(CorruptRange corruptRange, MemorySegment records) throws IOException;
 
-    /// Reports a bad record at this position: the scrubber checks it soon, and so does the next start.
+    /// Reports a corrupt record at `position`. The scrubber checks it soon, and so does recovery at the next
+    /// startup.
     void suspect(long position);
 
-    /// Gives up repair in place. The next start ends the log before the first corrupt range and keeps the rest
-    /// in `diverged/`. This member then does not count until its log reaches `until` again. Durable on return.
+    /// Abandons in-place repair. The next startup truncates the log before the first corrupt range and saves the
+    /// tail in `diverged/`. This replica then does not count toward the quorum until its log reaches `until` again.
+    /// Durable on return.
     void giveUpCorruptRanges(long until) throws IOException;
 
     /// Starts the background check for damage.
@@ -78,12 +84,12 @@ public interface Log extends AutoCloseable {
     /// written to the file before `write`.
     long append(RecordKind kind, long term, int payloadBytes, Payload payload) throws IOException;
 
-    /// True if the disk has room for `bytes` more of log: they fit into preallocated segments, or there is
-    /// free space for them and a small reserve.
+    /// Returns true if the log can grow by `bytes`: they fit into preallocated segments, or the disk has free space
+    /// for them plus a small reserve.
     boolean hasRoom(long bytes) throws IOException;
 
-    /// True if the disk has room for `bytes` in other files than the log's, and a small reserve. Preallocated
-    /// segments do not count.
+    /// Returns true if the disk has free space for `bytes` outside the log, plus a small reserve. Preallocated
+    /// segments do not count as free.
     boolean hasSpare(long bytes) throws IOException;
 
     /// Appends whole records that another member wrote, starting at `end`. Checks all headers, checksums, positions
@@ -91,8 +97,8 @@ public interface Log extends AutoCloseable {
     /// position.
     long appendCopy(MemorySegment records) throws IOException;
 
-    /// How many records with voters (`RecordKind.CONFIGURATION`) `appendCopy` has appended since the log was
-    /// opened: who follows them need not look through every append.
+    /// Returns the number of `RecordKind.CONFIGURATION` records that `appendCopy` has appended since the log was
+    /// opened. A caller that tracks the voters can watch this count instead of scanning every append.
     long copiedConfigurations();
 
     /// Writes the appended records to the file, if possible in one large write.
@@ -102,47 +108,49 @@ public interface Log extends AutoCloseable {
     /// began before a later `truncateTo` is ignored, because its bytes are gone. Calls may overlap.
     void persist() throws IOException;
 
-    /// True if a truncation at `position` would change no open view. Otherwise ask again later: until the truncation,
-    /// `read` copies the bytes that it would remove, so only the views that are open now can delay it.
+    /// Returns true if a truncation at `position` would affect no open view. Otherwise the caller must retry later.
+    /// Until the truncation, `read` returns copies of the affected bytes, so only views that are already open can
+    /// delay it.
     boolean recallViews(long position);
 
-    /// Removes everything from `position` (a record boundary) on and returns the number of bytes. They are
-    /// copied to `diverged/`, the durable mark is lowered and the header at the cut overwritten. All of this
-    /// is durable on return. Requires that `recallViews` is true.
+    /// Removes everything from `position` (a record boundary) on and returns the number of bytes removed. They are
+    /// copied to `diverged/`, the durable mark is lowered and the header at `position` is overwritten. All of this
+    /// is durable on return. Requires that `recallViews` returned true.
     long truncateTo(long position) throws IOException;
 
     /// Deletes whole segments that end at or below `position`.
     void deleteBelow(long position) throws IOException;
 
-    /// Drops everything below `first`, where another member's log begins. The record there may be damaged
-    /// here. False, and nothing done, if `first` is not between the start and the durable end, or if a whole
-    /// record there contradicts it.
+    /// Advances the log's start to `first`, the start of another replica's log. The local record at that position
+    /// may be corrupt. Returns false and changes nothing if `first` is not between the start and the persisted end,
+    /// or if an intact local record contradicts it.
     boolean beginAt(LogPoint first) throws IOException;
 
-    /// Deletes every segment and restarts the log empty at `position`, for a replica that is too far behind.
-    /// `previous` is the point that the first record follows.
+    /// Deletes every segment and resets the log to empty, for a replica that is too far behind. The next record
+    /// will follow `previous`.
     void resetTo(LogPoint previous) throws IOException;
 
-    /// A view of whole records from `position` (a record boundary) on: at most `maxBytes`, but at least one
-    /// record if there is one below `writtenEnd`. Never crosses a segment. Empty at `writtenEnd`. Valid until
-    /// closed. Ends before an unreadable record; if that is the first one, throws `CorruptRecordException`.
+    /// Returns a view of whole records starting at `position` (a record boundary): at most `maxBytes`, but at least
+    /// one record unless `position` is `writtenEnd`. The view never crosses a segment boundary and is valid until
+    /// closed. It ends before an unreadable record; if the first record is unreadable, throws
+    /// `CorruptRecordException`.
     LogView view(long position, int maxBytes) throws CorruptRecordException;
 
-    /// True if `read` may find a record that has this byte: it is in the log, or is kept although the log begins
-    /// after it.
+    /// Returns true if `read` may find a record that contains `position`, either in the log or among the kept
+    /// records below its start.
     boolean holds(long position);
 
-    /// Like `view`, but only for the lane and until it next changes the log: recent records come from memory. Of
-    /// what is kept below the log's start it shows one record.
+    /// Returns records like `view`, but serves recent ones from memory. The result is valid only on the lane, and
+    /// only until the log is next modified. Below the log's start it contains a single kept record.
     LogView glance(long position, int maxBytes) throws CorruptRecordException;
 
-    /// Exactly the bytes `[position, position + length)`, below `writtenEnd` and within one segment; also of a
-    /// record that is kept below the log's start. Checks the checksum of the record that starts at `record` and
-    /// holds them first, and throws `CorruptRecordException` if it is wrong.
+    /// Returns exactly the bytes `[position, position + length)` of the record that starts at `record`. They must
+    /// be below `writtenEnd` and within one segment, or in a kept record below the log's start. Verifies the
+    /// record's checksum first, and throws `CorruptRecordException` on a mismatch.
     LogView read(long record, long position, int length) throws CorruptRecordException;
 
-    /// The bytes from `position` on without any check: at most `maxBytes`, below `writtenEnd`, within one
-    /// segment and up to the first unreadable one. Use them only to find out which record to `read`.
+    /// Returns up to `maxBytes` unverified bytes starting at `position`. Stops at `writtenEnd`, the segment's end
+    /// or the first unreadable byte. Use them only to determine which record to `read`.
     LogView peek(long position, int maxBytes);
 
     /// Sets the listener for completed fsyncs and disk failures, called on the owning lane.
@@ -160,7 +168,7 @@ public interface Log extends AutoCloseable {
     interface Listener {
         void persisted(long persistedEnd);
 
-        /// The disk has failed. Stop acknowledging, step down and end the process.
+        /// Called when the disk has failed. The node must stop acknowledging, step down and exit.
         void failed(IOException why);
     }
 

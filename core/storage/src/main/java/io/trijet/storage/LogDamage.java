@@ -46,7 +46,7 @@ final class LogDamage {
         return scrubber;
     }
 
-    /// The damage of kept files and of the log.
+    /// Returns the damaged ranges of the kept files and of the log.
     List<DamagedRange> all() {
         var all = new ArrayList<>(scrubber.included().damage());
         for (var range : ranges.known())
@@ -55,18 +55,18 @@ final class LogDamage {
         return all;
     }
 
-    /// Bytes that were cut off and are not fetched again yet.
+    /// Returns the range that was truncated at startup and has not been refetched yet.
     Optional<LostRange> lost() {
         return lost;
     }
 
-    /// More of the log is durable: the lost range may be fetched again.
+    /// Called when the persisted end advances. Clears the lost range once the log covers it again.
     void persisted() throws IOException {
         if (lost.isPresent()
                 && files.rounds().persisted().position() >= lost.get().until()) refetched();
     }
 
-    /// The log again has everything of the lost range that anyone relies on.
+    /// Clears the lost range, because every record in it that is still needed has been refetched.
     void refetched() throws IOException {
         if (lost.isEmpty()) return;
         notes.repaired();
@@ -78,21 +78,22 @@ final class LogDamage {
         lost = Optional.empty();
     }
 
-    /// A record at or after `position` is damaged: the scrubber finds how far, and if it does not come to that,
-    /// the next start.
+    /// Reports a corrupt record at or after `position`. The scrubber determines the extent of the damage; if the
+    /// node stops first, recovery does.
     void suspect(long position) {
         if (position < files.base().position()) return;
         ranges.note(position);
         if (position < files.rounds().persisted().position()) scrubber.suspect(position);
     }
 
-    /// The next start cuts the log before the first corrupt range. What is lost below `until` must then be
-    /// fetched.
+    /// Makes the next startup truncate the log before the first corrupt range. The lost records below `until` must
+    /// then be refetched.
     void giveUpRanges(long until) throws IOException {
         notes.unrepairable(until);
     }
 
-    /// The log is about to end at `position`, or to begin anew.
+    /// Called before the log is truncated at `position` or reset. Restarts the scrubber and drops the corrupt
+    /// ranges above `position`.
     void cutTo(long position) {
         scrubber.beginAgain();
         ranges.cutTo(position);

@@ -13,7 +13,7 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return history.base();
     }
 
-    /// True if an fsync has been in progress for longer than `nanos`.
+    /// Returns true if an fsync has been in progress for longer than `nanos`.
     boolean isSlow(long nowNanos, long nanos) {
         return rounds.isSlow(nowNanos, nanos);
     }
@@ -26,21 +26,22 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return new CorruptRangeFinder(from, until, segments.segmentBytes(), history::termBefore);
     }
 
-    /// A point before `position` from which damage can be detected: the start of a segment whose first record is
-    /// intact, because that record's header identifies its predecessor.
+    /// Returns a point before `position` from which damage can be detected: the start of a segment whose first
+    /// record is intact, because that record's header identifies its predecessor.
     LogPoint soundBefore(long position) {
         for (long at = segments.startOf(position); at > base().position(); at -= segments.segmentBytes()) {
             try {
                 if (at < rounds.persisted().position())
                     return new LogPoint(history.termBefore(at), at, reads.chainAt(at));
             } catch (CorruptRecordException _) {
-                // An older segment may be whole.
+                // The first record of an older segment may be intact.
             }
         }
         return base();
     }
 
-    /// False if the log no longer has these bytes, which lie within one segment. Unreadable bytes are zero.
+    /// Fills `target` from `position`, within one segment. Unreadable bytes are replaced with pseudo-random ones.
+    /// Returns false if the segment was deleted.
     boolean read(long position, MemorySegment target) {
         var segment = segments.at(position);
         if (segment.isEmpty()) return false;
@@ -48,7 +49,7 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return true;
     }
 
-    /// True if every record in between is sound in the files now.
+    /// Rereads the records between the two points from the files, and returns true if all are intact.
     boolean isSound(LogPoint from, LogPoint until) {
         var finder = finder(from, until);
         var buffer = MemorySegment.ofArray(new byte[tuning.get(Scrubber.STEP_BYTES)]);
@@ -60,8 +61,8 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
         return finder.takeFound().isEmpty();
     }
 
-    /// True if `records` fit between the two ends of a corrupt range: all checksums, positions, terms, and the
-    /// record chain from one end to the other.
+    /// Returns true if `records` exactly fill a corrupt range. Verifies all checksums, positions and terms, and the
+    /// record chain between the range's ends.
     boolean fits(CorruptRange corruptRange, MemorySegment records) {
         if (records.byteSize() != corruptRange.bytes() || records.byteSize() < RecordLayout.HEADER_BYTES) return false;
         var finder = finder(corruptRange.before(), corruptRange.after());

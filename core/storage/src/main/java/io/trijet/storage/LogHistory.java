@@ -26,7 +26,7 @@ final class LogHistory {
     private final ArrayList<TermStart> terms = new ArrayList<>();
     private List<TermStart> published = List.of();
     private boolean changed;
-    /// Terms that begin from here on are not stored yet; `Long.MAX_VALUE` if all are.
+    /// The position from which term starts have not been saved yet; `Long.MAX_VALUE` if all are saved.
     private long unstoredFrom = Long.MAX_VALUE;
 
     private LogHistory(StoredValue stored, LogPoint base, SealTimes sealTimes) {
@@ -52,7 +52,7 @@ final class LogHistory {
         return history;
     }
 
-    /// The point that the first record of the stored log follows.
+    /// Returns the point that the first record of the stored log follows.
     static LogPoint baseIn(StoredValue stored) throws IOException {
         return point(read(stored));
     }
@@ -73,12 +73,12 @@ final class LogHistory {
         return new LogPoint(in.getLong(), in.getLong(), in.getInt());
     }
 
-    /// True if a change is not stored yet.
+    /// Returns true if there are unsaved changes.
     boolean isChanged() {
         return changed || sealTimes.isOutdated();
     }
 
-    /// The terms below `position` that are not stored yet; empty if all are.
+    /// Returns the unsaved term starts below `position`, or empty if all are saved.
     Optional<RecentTerms> unstoredBelow(long position) {
         if (unstoredFrom >= position) return Optional.empty();
         var starts = new ArrayList<TermStart>();
@@ -86,14 +86,14 @@ final class LogHistory {
         return Optional.of(new RecentTerms(unstoredFrom, starts));
     }
 
-    /// Takes over the terms that the durable mark carried.
+    /// Merges in the recent terms that were stored in the durable mark.
     void adopt(RecentTerms young) {
         terms.removeIf(start -> start.position() >= young.from());
         terms.addAll(young.starts());
         changed(young.from());
     }
 
-    /// Stores a change, if there is one. Durable on return.
+    /// Saves the history if it has changed. Durable on return.
     void save() throws IOException {
         if (!isChanged()) return;
         var sealedMillis = sealTimes.toStore();
@@ -108,7 +108,7 @@ final class LogHistory {
         unstoredFrom = Long.MAX_VALUE;
     }
 
-    /// The point that the log's first record follows.
+    /// Returns the point that the log's first record follows.
     LogPoint base() {
         return base;
     }
@@ -117,12 +117,12 @@ final class LogHistory {
         return published;
     }
 
-    /// The last record's term.
+    /// Returns the last record's term.
     long lastTerm() {
         return terms.isEmpty() ? base.term() : terms.getLast().term();
     }
 
-    /// The term of the record that ends at `position`.
+    /// Returns the term of the record that ends at `position`.
     long termBefore(long position) {
         if (position == base.position()) return base.term();
         long term = base.term();
@@ -141,7 +141,7 @@ final class LogHistory {
         changed(position);
     }
 
-    /// The segment is full as of now.
+    /// Records the current time as the segment's seal time.
     void sealed(long segmentStart) {
         sealTimes.sealed(segmentStart);
         changed = true;
@@ -151,14 +151,16 @@ final class LogHistory {
         return sealTimes;
     }
 
-    /// The log now ends at `position`, in the segment that begins at `openSegment`, which is no longer sealed.
+    /// Truncates the history at `position`. The segment that starts at `openSegment` contains the new end and is no
+    /// longer sealed.
     void cutTo(long position, long openSegment) {
         sealTimes.forgetFrom(openSegment);
         changed = true;
         if (terms.removeIf(start -> start.position() >= position && start.term() > base.term())) changed(position);
     }
 
-    /// The log now begins at `point`. The term there keeps its start, although that lies before.
+    /// Advances the log's start to `point`. The term at that point keeps its original start position, even if that
+    /// is below `point`.
     void beginAt(LogPoint point, long firstSegment) {
         base = point;
         while (terms.size() > 1 && terms.get(1).position() <= point.position()) terms.removeFirst();
@@ -166,8 +168,8 @@ final class LogHistory {
         changed(0);
     }
 
-    /// Restarts the history for an empty log at `point`. The term there stays known although the log has no
-    /// record of it: without it this log would share no point with any other until the first record arrives.
+    /// Resets the history for an empty log at `point`. The point's term stays listed although the log has no record
+    /// of it: without it this log would share no point with any other until the first record arrives.
     void resetTo(LogPoint point) {
         base = point;
         terms.clear();

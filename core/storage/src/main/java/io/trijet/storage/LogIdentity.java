@@ -12,14 +12,14 @@ public record LogIdentity(String clusterId, String shard) {
         if (shard.isEmpty()) throw new IllegalArgumentException("the broker name is empty");
     }
 
-    /// First value of the record chain: the first record of the log follows it.
+    /// Returns the seed of the record chain, which the log's first record stores as its predecessor's checksum.
     public int chainSeed() {
         var crc = new CRC32C();
         crc.update((clusterId + "/" + shard).getBytes(StandardCharsets.UTF_8));
         return (int) crc.getValue();
     }
 
-    /// The point at which an empty log begins.
+    /// Returns the point at which an empty log begins.
     public LogPoint origin() {
         return new LogPoint(0, 0, chainSeed());
     }

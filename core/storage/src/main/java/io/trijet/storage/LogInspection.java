@@ -15,19 +15,19 @@ import java.util.Optional;
 
 /// Reads and checks a stopped node's log files for an operator. Changes nothing.
 public final class LogInspection {
-    /// One record. `isDurable` if it lies below the durable mark.
+    /// The metadata of one record. `isDurable` is true if the record is below the durable mark.
     public record Entry(long position, long bytes, RecordKind kind, long term, int checksum, boolean isDurable) {}
 
-    /// A cut tail that was kept in `diverged/`: the `bytes` after `from`. Not `isWhole` if the node died while
-    /// writing it; the cut itself did not happen then.
+    /// A truncated tail saved in `diverged/`, of length `bytes` and starting at `from`. `isWhole` is false if the
+    /// node crashed while saving it, in which case the truncation did not happen.
     public record Kept(String file, LogPoint from, long bytes, long wallMillis, boolean isWhole) {}
 
-    /// A bad record that is no torn write.
+    /// A corrupt record that a torn write does not explain.
     public record Fault(String file, long position, String why) {}
 
-    /// Result of checking every record. `records` counts by kind. Records between `mark` and `end` are whole
-    /// but perhaps not durable; the next start keeps them. `damage` is empty if the log is sound or merely
-    /// torn.
+    /// Result of checking every record. `records` counts by kind. Records between `mark` and `end` are complete but
+    /// perhaps not durable; the next startup keeps them. `damage` is empty if the log is intact or has only a torn
+    /// tail.
     public record Report(
             LogPoint start,
             LogPoint mark,
@@ -42,7 +42,7 @@ public final class LogInspection {
 
     /// Callback for each record, in log order.
     public interface Visitor {
-        /// `payload` may be read during the call.
+        /// Visits one record. `payload` may be read only during the call.
         void record(Entry entry, Payload payload) throws IOException;
     }
 
@@ -53,7 +53,7 @@ public final class LogInspection {
 
     private LogInspection() {}
 
-    /// Checks every record and passes the sound ones to the visitor, up to the first that is not.
+    /// Verifies the records in order and passes each to the visitor, stopping at the first invalid one.
     public static Report walk(Disk shard, long segmentBytes, Visitor visitor) throws IOException {
         var start = LogHistory.baseIn(new StoredValue(shard, LogHistory.NAME));
         var mark = DurableMark.inspect(shard)
@@ -80,12 +80,12 @@ public final class LogInspection {
         return walk(shard, segmentBytes, (_, _) -> {});
     }
 
-    /// The cut tails in `diverged/`, oldest position first.
+    /// Lists the truncated tails in `diverged/`, ordered by position.
     public static List<Kept> diverged(Disk shard) throws IOException {
         return DivergedTails.list(shard);
     }
 
-    /// The bytes of a cut tail: whole records, the first of them at `Kept.from`.
+    /// Returns the content of a truncated tail: whole records, starting at `Kept.from`.
     public static MemorySegment divergedBytes(Disk shard, Kept kept) throws IOException {
         return DivergedTails.content(shard, kept);
     }
@@ -110,7 +110,8 @@ public final class LogInspection {
         return Optional.of(new Fault(file, end.position(), why));
     }
 
-    /// Reads the record again, since a running node may just have completed it.
+    /// Returns true if the record at `end` is corrupt rather than torn. Rereads it, because a running node may have
+    /// just completed it.
     private static boolean isDamagedTail(LogPoint end, SegmentFiles files) throws IOException {
         if (new BrokenTail(files, end.position()).isTorn()) return false;
         try (var again = new RecordScan(files, end, Tuning.STANDARD)) {

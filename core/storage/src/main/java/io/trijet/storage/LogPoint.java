@@ -5,7 +5,7 @@ package io.trijet.storage;
 /// checksum `chain`. Because of the record chain, two logs that share a point are identical before it. (Raft
 /// compares term and index of the last entry.)
 public record LogPoint(long term, long position, int chain) implements Comparable<LogPoint> {
-    /// Later term first, then the longer log (Raft §5.4.1).
+    /// Compares by term and then by position, so the more up-to-date log is greater (Raft §5.4.1).
     @Override
     public int compareTo(LogPoint other) {
         int byTerm = Long.compare(term, other.term);

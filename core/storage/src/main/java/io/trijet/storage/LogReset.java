@@ -19,12 +19,12 @@ final class LogReset {
         this.notes = notes;
     }
 
-    /// From here on the old log is void.
+    /// Durably records the intent to reset the log to `point`, which invalidates the old log.
     void begin(LogPoint point) throws IOException {
         notes.resetBegun(point);
     }
 
-    /// Finishes a reset that has begun. True if there was one.
+    /// Completes a pending reset. Returns true if there was one.
     boolean finish() throws IOException {
         var point = notes.reset();
         if (point.isEmpty()) return false;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 ///
 /// Owned by the log's lane. `failed` is notified of a failed write, after which nothing may be appended.
 final class LogTail implements AutoCloseable {
-    /// Free space that the log leaves to others on this disk, so that their writes do not fail.
+    /// The free space that the log leaves for other files on this disk, so that their writes do not fail.
     private static final long LEFT_FOR_OTHERS_BYTES = 1 << 20;
 
     private final StorageContext context;
@@ -22,7 +22,7 @@ final class LogTail implements AutoCloseable {
     private final Consumer<IOException> failed;
     private final TailBuffer batch;
     private final SegmentPreallocator preallocator;
-    /// How far the free space reached at the last check since the last write.
+    /// The position up to which the log could grow when free space was last measured; reset to 0 by each write.
     private long measuredEnd;
     private long lastTerm;
     private long copiedConfigurations;
@@ -39,7 +39,7 @@ final class LogTail implements AutoCloseable {
         preallocator = new SegmentPreallocator(context, files.segments(), fillAhead, failed);
     }
 
-    /// Forgets what is here: the next record follows `point`.
+    /// Discards the buffered records, so that the next record follows `point`.
     void beginAt(LogPoint point) {
         batch.beginAt(point.position());
         files.reads().writtenEnd(point.position());
@@ -56,17 +56,18 @@ final class LogTail implements AutoCloseable {
         return new LogPoint(lastTerm, end(), lastChain);
     }
 
-    /// True if the record at `position` is in memory.
+    /// Returns true if the record at `position` is in memory.
     boolean holds(long position) {
         return batch.holds(position);
     }
 
-    /// The checksum that the record at `position` follows. The record must be in memory.
+    /// Returns the checksum of the predecessor of the record at `position`. The record at `position` must be in
+    /// memory.
     int previousAt(long position) {
         return batch.previousAt(position);
     }
 
-    /// Views written records from `position` on in memory, which must be there.
+    /// Returns an in-memory view of the written records starting at `position`, which must be in the buffer.
     LogView glance(long position, int maxBytes) {
         long segmentEnd = files.segments().startOf(position) + config.segmentBytes();
         return batch.glance(position, Math.min(files.reads().writtenEnd(), segmentEnd) - position, maxBytes);
@@ -98,7 +99,8 @@ final class LogTail implements AutoCloseable {
         lastTerm = term;
     }
 
-    /// Bytes left in the segment that `end` lies in: never between 1 and 31, where no padding would fit.
+    /// Returns the bytes left in the segment that contains `end`. The result is never between 1 and 31, which would
+    /// be too small for a padding record.
     private long roomInSegment() {
         return config.segmentBytes() - end() % config.segmentBytes();
     }
@@ -128,7 +130,7 @@ final class LogTail implements AutoCloseable {
         return wanted <= measuredEnd;
     }
 
-    /// Free space on the disk, without what the log leaves to others.
+    /// Returns the disk's free space minus the reserve for other files.
     long spareBytes() throws IOException {
         return context.disk().usableBytes() - LEFT_FOR_OTHERS_BYTES;
     }
@@ -164,7 +166,7 @@ final class LogTail implements AutoCloseable {
         return segments.create(segments.startOf(position));
     }
 
-    /// Writes everything, and starts an fsync.
+    /// Writes all buffered records and starts an fsync.
     void persist() throws IOException {
         write();
         preallocator.fsynced(files.rounds().ask(lastPoint()));

@@ -40,7 +40,7 @@ final class LogTruncation {
         for (var segment : segments.list()) segment.cutTo(point.position());
     }
 
-    /// Overwrites the rest of the tail in its segment with zeros, the header at the cut first.
+    /// Zeroes the truncated bytes in the segment that contains `position`, starting with the first record's header.
     private void wipe(long position, long oldEnd) throws IOException {
         var found = segments.at(position);
         if (found.isEmpty()) return;

@@ -22,7 +22,8 @@ import java.util.zip.CRC32C;
 ///
 /// `writtenEnd` is published after the bytes below it are in the file.
 final class MappedReads {
-    /// Smaller messages are copied on their way to a socket anyway.
+    /// The minimum size of a read that is served from the mapping. Smaller messages are copied on their way to a
+    /// socket anyway.
     private static final Tunable LENT_FROM_BYTES = new Tunable("MappedReads.LENT_FROM_BYTES", 1 << 13, 1);
 
     private static final Tunable MAX_PIECE_BYTES =
@@ -53,12 +54,12 @@ final class MappedReads {
         return writtenEnd;
     }
 
-    /// Sets the end of the written bytes. On the lane only.
+    /// Sets the end of the written bytes. Must be called on the lane.
     void writtenEnd(long position) {
         writtenEnd = position;
     }
 
-    /// Bytes, and a callback for when nobody reads them any more.
+    /// A read-only view of bytes that runs a callback when it is closed.
     private static final class View implements LogView {
         private final MemorySegment bytes;
         private final Runnable whenClosed;
@@ -87,7 +88,7 @@ final class MappedReads {
         return records(segment, position, Math.min(end, segment.end()) - position, maxBytes);
     }
 
-    /// Whole records within `maxBytes`, at least one, up to the first unreadable one.
+    /// Reads as many whole records as fit into `maxBytes`, but at least one. Stops before an unreadable record.
     private LogView records(Segment segment, long position, long room, long maxBytes) throws CorruptRecordException {
         long wanted = Math.min(room, Math.max(maxBytes, RecordLayout.HEADER_BYTES));
         var buffer = buffers.take(wanted);
@@ -97,13 +98,14 @@ final class MappedReads {
         if (whole <= readable) return new View(buffer.asSlice(0, whole), () -> buffers.giveBack(buffer));
         buffers.giveBack(buffer);
         if (readable < wanted) throw new CorruptRecordException(position, UNREADABLE);
-        // The first record is longer than that.
+        // The first record exceeds `maxBytes`, so read again with its full size.
         return records(segment, position, room, whole);
     }
 
-    /// Where the last whole record within `maxBytes` ends; of a first record that is longer, where that one
-    /// ends. There are `room` bytes, of which `bytes` shows at least the first `maxBytes` and one header.
-    /// Bytes that are no record end the walk; the view's reader will detect them.
+    /// Returns the length of the longest prefix of whole records that fits into `maxBytes`, or the size of the
+    /// first record if that is larger. `room` is the number of bytes available; `bytes` must contain at least the
+    /// first `maxBytes` of them, and at least one header. An invalid length ends the scan and is left for the
+    /// view's reader to detect.
     static long wholeRecords(MemorySegment bytes, long room, long maxBytes) {
         if (room <= maxBytes) return room;
         long end = 0;
@@ -122,7 +124,7 @@ final class MappedReads {
         long end = writtenEnd;
         if (record >= end) throw new IllegalArgumentException("record " + record + " past written end " + end);
         var segment = at(record, end);
-        // Usually the record ends with the wanted message.
+        // Usually the record ends with the requested message.
         long likely =
                 Math.clamp(RecordLayout.aligned(position + length - record), RecordLayout.HEADER_BYTES, maxPieceBytes);
         var piece = buffers.take(likely);
@@ -166,7 +168,7 @@ final class MappedReads {
         return new View(buffer.asSlice(0, readable), () -> buffers.giveBack(buffer));
     }
 
-    /// The checksum that the record at `position` follows, from its header.
+    /// Verifies the record at `position` and returns its predecessor's checksum from the header.
     int chainAt(long position) throws CorruptRecordException {
         var segment = at(position, writtenEnd);
         long room = Math.min(writtenEnd, segment.end()) - position;
@@ -179,11 +181,12 @@ final class MappedReads {
         }
     }
 
-    /// The header fields of a sound record.
+    /// The header fields of a verified record.
     private record Sound(int length, int previous) {}
 
-    /// Checks the record at `position` against its checksum, a piece at a time. `piece` then holds the last
-    /// piece, or all of it. The record has `leastBytes` or more. Nothing after it is read: that may be unreadable.
+    /// Verifies the checksum of the record at `position`, reading it in chunks through `piece`. On return `piece`
+    /// holds the last chunk, or the whole record if it fits. `leastBytes` is a lower bound on the record's size.
+    /// Bytes after the record are not read, because they may be unreadable.
     private static Sound check(Segment segment, long position, long room, MemorySegment piece, long leastBytes)
             throws CorruptRecordException {
         long first = Math.min(room, leastBytes);

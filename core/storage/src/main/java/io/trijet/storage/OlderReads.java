@@ -6,13 +6,13 @@ import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.lang.foreign.MemorySegment;
 
-/// Reads below the log's start: the same views, over kept records. Owned by the log's lane.
+/// Serves reads below the log's start from kept records, as ordinary `LogView`s. Owned by the log's lane.
 final class OlderReads {
     private static final LogView NOTHING = new Copied(MemorySegment.ofArray(new byte[0]));
 
     private OlderRecords records = OlderRecords.NONE;
 
-    /// Bytes on the heap: there is nothing to release.
+    /// A view of heap bytes, for which closing does nothing.
     private record Copied(MemorySegment bytes) implements LogView {
         @Override
         public void close() {}
@@ -26,7 +26,7 @@ final class OlderReads {
         return records.holds(position);
     }
 
-    /// The one record that begins at `position`.
+    /// Returns a view of the single record that starts at `position`.
     LogView record(long position) throws CorruptRecordException {
         return new Copied(recordAt(position));
     }
@@ -49,7 +49,8 @@ final class OlderReads {
         return bytes;
     }
 
-    /// Up to the record's end.
+    /// Returns up to `maxBytes` from `position` to the end of its record, or an empty view if the record cannot be
+    /// read.
     LogView peek(long position, int maxBytes) {
         try {
             var bytes = records.record(position);

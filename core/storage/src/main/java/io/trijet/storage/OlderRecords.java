@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 ///
 /// Owned by the log's lane.
 public interface OlderRecords {
-    /// For a log of which nothing is kept beyond its start.
+    /// The implementation for a log without kept records.
     OlderRecords NONE = new OlderRecords() {
         @Override
         public boolean holds(long position) {
@@ -21,9 +21,9 @@ public interface OlderRecords {
         }
     };
 
-    /// True if the record that has the byte at `position` is kept.
+    /// Returns true if the record that contains `position` is kept.
     boolean holds(long position);
 
-    /// The whole record that has the byte at `position`, checked.
+    /// Reads and verifies the whole record that contains `position`.
     MemorySegment record(long position) throws CorruptRecordException;
 }

@@ -29,7 +29,7 @@ final class OpenSegment {
         return file;
     }
 
-    /// The whole file as a memory mapping.
+    /// Returns a memory mapping of the whole file, creating it on first use.
     @SuppressWarnings("MustBeClosedChecker") // Closed with the last holder.
     MemorySegment mapped() throws IOException {
         if (arena == null) {
@@ -40,7 +40,7 @@ final class OpenSegment {
         return mapped;
     }
 
-    /// Adds a reference, to be given back with `release`.
+    /// Acquires a reference, which the caller must `release`.
     OpenSegment hold() {
         holders.incrementAndGet();
         return this;

@@ -10,7 +10,8 @@ import java.io.IOException;
 ///
 /// Pages that are read again later are cached again, and left to the kernel. Owned by the log's lane.
 final class PageCacheRelease {
-    /// Largest step: a multiple of every page size, with few system calls.
+    /// The maximum number of bytes released at once: a multiple of every page size, and large enough to need few
+    /// system calls.
     private static final Tunable MAX_STEP_BYTES = new Tunable("PageCacheRelease.MAX_STEP_BYTES", 4 << 20, 4096);
 
     private final Segments segments;
@@ -26,12 +27,12 @@ final class PageCacheRelease {
         this.next = stepOf(end);
     }
 
-    /// Everything below `persistedEnd` is durable: releases all but the last `cacheBytes` of it.
+    /// Releases the cached pages of the durable log, except for the last `cacheBytes` below `persistedEnd`.
     void follow(long persistedEnd) throws IOException {
         while (next + stepBytes <= persistedEnd - cacheBytes) {
             var segment = segments.at(next);
             if (segment.isEmpty()) {
-                // The log has restarted at another position.
+                // The log was reset to another position.
                 next = stepOf(persistedEnd);
                 return;
             }
@@ -41,12 +42,12 @@ final class PageCacheRelease {
         }
     }
 
-    /// The log was cut: later bytes there are new.
+    /// Rewinds after a truncation at `end`, so that the pages rewritten there are released again.
     void cutTo(long end) {
         next = Math.min(next, stepOf(end));
     }
 
-    /// Steps are counted from the start of the file.
+    /// Rounds `position` down to a step boundary, counted from the start of its segment.
     private long stepOf(long position) {
         return position - (position - segments.startOf(position)) % stepBytes;
     }

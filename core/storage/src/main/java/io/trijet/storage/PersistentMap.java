@@ -33,27 +33,27 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
         this.root = root;
     }
 
-    @SuppressWarnings("unchecked") // It holds nothing of any type.
+    @SuppressWarnings("unchecked") // The empty map is valid for all types.
     public static <K extends Comparable<? super K>, V> PersistentMap<K, V> empty() {
         return (PersistentMap<K, V>) EMPTY;
     }
 
-    /// A map with the same entries, in linear time.
+    /// Returns a map with the same entries, in linear time.
     public static <K extends Comparable<? super K>, V> PersistentMap<K, V> copyOf(SortedMap<K, V> map) {
         return new PersistentMap<>(Node.of(map.entrySet().iterator(), map.size()));
     }
 
-    /// This map with this value for the key.
+    /// Returns a copy of this map in which `key` maps to `value`.
     public PersistentMap<K, V> with(K key, V value) {
         return new PersistentMap<>(Node.with(root, key, value));
     }
 
-    /// This map without the key.
+    /// Returns a copy of this map without `key`.
     public PersistentMap<K, V> without(K key) {
         return containsKey(key) ? new PersistentMap<>(Node.without(root, key)) : this;
     }
 
-    /// This map without the keys in `[first, end)`.
+    /// Returns a copy of this map without the keys in `[first, end)`.
     public PersistentMap<K, V> withoutRange(K first, K end) {
         if (subMap(first, end).isEmpty()) return this;
         return new PersistentMap<>(Node.concat(Node.below(root, first), Node.from(root, end)));
@@ -71,14 +71,15 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
         return null;
     }
 
-    /// The values of the keys in `[first, end)`, in order. For a short range it is much cheaper than `subMap`.
+    /// Returns the values of the keys in `[first, end)`, in order. For a short range it is much cheaper than
+    /// `subMap`.
     public List<V> valuesBetween(K first, K end) {
         var values = new ArrayList<V>();
         Node.collect(root, first, end, values);
         return values;
     }
 
-    /// The least key that is not below this one; null if there is none.
+    /// Returns the least key greater than or equal to `key`, or null if there is none.
     public @Nullable K ceilingKey(K key) {
         K least = null;
         for (var node = root; node != null; ) {
@@ -128,7 +129,7 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
         return node.key;
     }
 
-    /// Null: keys are in their natural order.
+    /// Returns null, because keys use their natural order.
     @Override
     public @Nullable Comparator<? super K> comparator() {
         return null;
@@ -216,7 +217,7 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
             if (isBelowEnd) collect(tree.right, first, end, values);
         }
 
-        /// The next `count` entries.
+        /// Builds a balanced tree from the next `count` entries.
         static <K extends Comparable<? super K>, V> @Nullable Node<K, V> of(
                 Iterator<Map.Entry<K, V>> entries, int count) {
             if (count == 0) return null;
@@ -242,21 +243,21 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
             return balanced(tree.left, tree.key, tree.value, without(tree.right, key));
         }
 
-        /// The entries whose key is below `end`.
+        /// Returns a tree of the entries whose keys are less than `end`.
         static <K extends Comparable<? super K>, V> @Nullable Node<K, V> below(@Nullable Node<K, V> tree, K end) {
             if (tree == null) return null;
             if (tree.key.compareTo(end) >= 0) return below(tree.left, end);
             return join(tree.left, tree.key, tree.value, below(tree.right, end));
         }
 
-        /// The entries whose key is `first` or above.
+        /// Returns a tree of the entries whose keys are greater than or equal to `first`.
         static <K extends Comparable<? super K>, V> @Nullable Node<K, V> from(@Nullable Node<K, V> tree, K first) {
             if (tree == null) return null;
             if (tree.key.compareTo(first) < 0) return from(tree.right, first);
             return join(from(tree.left, first), tree.key, tree.value, tree.right);
         }
 
-        /// All of `left`, then all of `right`.
+        /// Concatenates two trees. All keys of `left` must precede those of `right`.
         static <K extends Comparable<? super K>, V> @Nullable Node<K, V> concat(
                 @Nullable Node<K, V> left, @Nullable Node<K, V> right) {
             if (left == null) return right;
@@ -277,8 +278,7 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
             return new Node<>(left, key, value, right);
         }
 
-        /// Like `join`, for trees whose heights differ by at most one more than allowed: rotates the higher
-        /// one.
+        /// Joins two trees whose heights differ by at most `SLOPE + 1`, rotating the higher one if necessary.
         private static <K extends Comparable<? super K>, V> Node<K, V> balanced(
                 @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
             if (left != null && left.height > height(right) + SLOPE) return turnedRight(left, key, value, right);

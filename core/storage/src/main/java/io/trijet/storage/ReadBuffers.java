@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// A pool of buffers for reading the log's files: one per concurrent reader. Thread-safe.
 final class ReadBuffers {
     private static final Tunable STEP_BYTES = new Tunable("ReadBuffers.STEP_BYTES", 1 << 16, Long.BYTES);
-    /// Enough for the largest message allowed by default. Larger buffers are not kept.
+    /// The size of the largest pooled buffer, which is enough for the largest message allowed by default.
     private static final Tunable MAX_KEPT_BYTES = new Tunable("ReadBuffers.MAX_KEPT_BYTES", 8 << 20, 1);
 
     private final ConcurrentLinkedQueue<MemorySegment> free = new ConcurrentLinkedQueue<>();
@@ -22,7 +22,7 @@ final class ReadBuffers {
         maxKeptBytes = Math.max(stepBytes, tuning.get(MAX_KEPT_BYTES));
     }
 
-    /// A buffer of at least so many bytes, not cleared. Must be given back once.
+    /// Returns an uncleared buffer of at least `bytes`. The caller must pass it to `giveBack` exactly once.
     MemorySegment take(long bytes) {
         var found = free.poll();
         if (found != null && found.byteSize() >= bytes) return found;

@@ -37,22 +37,22 @@ final class RecordScan implements AutoCloseable {
         window = MemorySegment.ofBuffer(buffer);
     }
 
-    /// End of the last good record.
+    /// Returns the end of the last valid record.
     LogPoint point() {
         return point;
     }
 
-    /// Kind of the current record.
+    /// Returns the kind of the current record.
     RecordKind kind() {
         return kind;
     }
 
-    /// Position of the current record.
+    /// Returns the position of the current record.
     long recordPosition() {
         return recordPosition;
     }
 
-    /// Moves over the record at `point`. If it is not sound, stays there and returns the reason.
+    /// Advances past the record at `point`. If the record is invalid, returns the reason without advancing.
     Optional<String> step() throws UnknownRecordException {
         long position = point.position();
         try {
@@ -118,7 +118,7 @@ final class RecordScan implements AutoCloseable {
         crc.update(buffer.limit(from + (int) bytes).position(from));
     }
 
-    /// `bytes` bytes from `position` on; reads ahead where the disk can be read.
+    /// Returns the given byte range from the read-ahead window, refilling the window if necessary.
     private MemorySegment window(long position, long bytes) throws IOException {
         loadUnlessInside(position, bytes);
         return window.asSlice(position - windowStart, bytes);

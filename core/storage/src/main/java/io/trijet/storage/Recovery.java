@@ -14,11 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /// Recovers the log after a crash. Runs once, before the log is open, and blocks.
 ///
-/// The durable mark decides. Everything below it was once on disk, so a bad record there is damage. Above it, complete
+/// Everything below the durable mark was once on disk, so a bad record there is damage. Above the mark, complete
 /// records are kept up to the first bad one, even if good ones follow it, since sectors that were not fsynced survive a
 /// power failure independently. Records kept above the mark, and unfinished repairs below it, are rewritten and fsynced
 /// before the log is used: after a failed fsync the page cache shows bytes that are not on disk. A bad record above the
-/// mark that no torn write explains (`BrokenTail`) is cut off too, and noted as lost.
+/// mark that no torn write explains (`BrokenTail`) is truncated too, and recorded as lost.
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final Tunable CHUNK_BYTES = new Tunable("Recovery.CHUNK_BYTES", 1 << 18, 4096);
@@ -27,7 +27,7 @@ final class Recovery {
     /// A recovered log: it is durable up to `end`, with zeros after it. `corruptRanges` were left in place.
     record Recovered(Segments segments, LogPoint end, List<CorruptRange> corruptRanges) {}
 
-    /// The first damaged record below the mark; everything before `good` is sound.
+    /// The first corrupt record below the mark. The log is intact up to `good`.
     private record Found(LogPoint good, String why) {}
 
     private final StorageContext context;
@@ -45,7 +45,7 @@ final class Recovery {
             LogHistory history,
             DurableMark mark,
             RecoveryNotes notes) {
-        // Whole pages, which `wipeBehind` relies on.
+        // Rounded up to whole pages, which `wipeBehind` relies on.
         chunkBytes = (int) SectorSalvage.pageEnd(context.tuned(CHUNK_BYTES));
         this.context = context;
         this.disk = disk;
@@ -62,7 +62,7 @@ final class Recovery {
         boolean mayRepair =
                 policy == DamagePolicy.REPAIR && notes.unrepairable().isEmpty();
         var corruptRanges = damage.isPresent() && mayRepair ? findCorruptRanges() : List.<CorruptRange>of();
-        // The search for ranges also finds none if the log has become readable again.
+        // Rescan: an empty list of ranges can also mean that the log has become readable again.
         if (damage.isPresent() && corruptRanges.isEmpty())
             damage = scanForDamage(damage.get().good());
         if (damage.isEmpty()) notes.clearSuspect();
@@ -81,8 +81,9 @@ final class Recovery {
         return new Recovered(segments, end, corruptRanges);
     }
 
-    /// On a full disk the mark carries the terms that the history cannot store. If they are too many it stays
-    /// where it was, and the next start recovers the same tail again.
+    /// Saves the history and advances the durable mark to `end`. On a full disk the mark stores the terms that the
+    /// history cannot. If they do not fit, the mark stays unchanged, and the next startup recovers the same tail
+    /// again.
     private void moveMark(LogPoint end) throws IOException {
         try {
             history.save();
@@ -104,7 +105,8 @@ final class Recovery {
                         + segmentBytes + " bytes: was this directory formatted with a different segment size?");
     }
 
-    /// Retention stores the new start before it deletes files, so a crash may leave some of them.
+    /// Deletes the segment files below the log's start. A crash can leave them behind, because retention stores the
+    /// new start before it deletes files.
     private void dropSegmentsBelowTheStart() throws IOException {
         boolean changed = false;
         for (long start : SegmentFiles.starts(disk)) {
@@ -152,8 +154,8 @@ final class Recovery {
         }
     }
 
-    /// All damaged ranges below the mark. None if they cannot be repaired in place, because a file is missing
-    /// or too short, or the ranges are too large.
+    /// Returns all corrupt ranges below the mark. Returns an empty list if they cannot be repaired in place because
+    /// a file is missing or too short, or a range is too large.
     private List<CorruptRange> findCorruptRanges() throws IOException {
         var until = mark.point();
         var finder = new CorruptRangeFinder(history.base(), until, config.segmentBytes(), history::termBefore);
@@ -198,8 +200,8 @@ final class Recovery {
         notes.clearSuspect();
     }
 
-    /// Overwrites the header up to the end of its page, because a part of an unreadable page cannot be
-    /// written.
+    /// Zeroes the header at `position` and the rest of its page, because an unreadable page cannot be partially
+    /// overwritten.
     private void voidHeader(long position) throws IOException {
         try (var files = files()) {
             long available = files.available(position);
@@ -219,13 +221,15 @@ final class Recovery {
         }
     }
 
-    /// Steps over one record. A fault counts only if it recurs, so that a transient read error truncates nothing.
+    /// Advances past one record, or returns why it is invalid. Retries once, so that a transient read error does
+    /// not cause a truncation.
     private static Optional<String> advance(RecordScan scan) throws IOException {
         return scan.step().isEmpty() ? Optional.empty() : scan.step();
     }
 
-    /// The mark lags, so a damaged tail may have been acknowledged. A member that forgot it could elect a leader that
-    /// lacks it. A log without replicas can only report it. The tail is saved if the disk has room.
+    /// Records a corrupt tail above the mark as lost, and saves it if the disk has room. The mark lags, so the tail
+    /// may have been acknowledged, and a replica that forgot it could elect a leader that lacks it. A log without
+    /// replicas only reports the loss.
     private void noteDamagedTail(LogPoint good, DamagePolicy policy) throws IOException {
         try (var files = files()) {
             var tail = new BrokenTail(files, good.position());
@@ -243,7 +247,7 @@ final class Recovery {
         }
     }
 
-    /// Deletes files that begin at or after the end. True if one of them held data.
+    /// Deletes the segment files that start at or after `end`. Returns true if any of them held data.
     private boolean dropSegmentsBehind(LogPoint end) throws IOException {
         boolean found = false;
         boolean changed = false;
@@ -283,7 +287,8 @@ final class Recovery {
         return segments;
     }
 
-    /// A new file's size is durable only after its first fsync, so a power failure may have left it short.
+    /// Extends a file to the segment size. A new file's size is durable only after its first fsync, so a power
+    /// failure may have left it short.
     private void extend(String name) throws IOException {
         try (var file = disk.open(name)) {
             if (file.size() >= config.segmentBytes()) return;
@@ -325,10 +330,9 @@ final class Recovery {
         context.meter().add(StorageMetric.RECOVERED_BYTES, end - from);
     }
 
-    /// Overwrites everything after the end with zeros. True if there was anything. Writes whole pages, because
-    /// a part of an unreadable page cannot be written: if the end lies in such a page, begins at the start of
-    /// its unreadable part. After a torn tail it checks the whole segment, because stale bytes would later look
-    /// like damage.
+    /// Zeroes the bytes after `end`, and returns true if any needed it. Writes whole pages, because an unreadable
+    /// page cannot be partially overwritten; if `end` is in such a page, starts where the unreadable part starts.
+    /// After a torn tail it checks the whole segment, because stale bytes would later look like corruption.
     private boolean wipeBehind(Segments segments, long end, boolean isTorn) throws IOException {
         var found = segments.at(end);
         if (found.isEmpty()) return false;

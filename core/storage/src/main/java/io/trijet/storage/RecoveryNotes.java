@@ -27,7 +27,7 @@ final class RecoveryNotes {
         unrepairable = new StoredValue(disk, "unmendable");
     }
 
-    /// The point of a reset that has begun and not finished.
+    /// Returns the target point of an unfinished reset, if there is one.
     Optional<LogPoint> reset() throws IOException {
         return reset.read().map(ByteBuffer::wrap).map(in -> new LogPoint(in.getLong(), in.getLong(), in.getInt()));
     }
@@ -48,7 +48,7 @@ final class RecoveryNotes {
         return damage.read().map(ByteBuffer::wrap).map(in -> new LostRange(in.getLong(), in.getLong()));
     }
 
-    /// Remembers a lost range, combined with an earlier one that was not fetched yet.
+    /// Stores a lost range, merged with any earlier one that has not been refetched yet.
     void damaged(LostRange found) throws IOException {
         var before = damage().orElse(found);
         long from = Math.min(before.from(), found.from());
@@ -60,19 +60,21 @@ final class RecoveryNotes {
         damage.clear();
     }
 
-    /// A bad record that a reader found: the next start checks from its segment on.
+    /// Returns the lowest position at which corruption was reported. Recovery verifies the log from that segment
+    /// on.
     Optional<Long> suspect() throws IOException {
         return suspect.read().map(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
 
-    /// Readers may find the same damage repeatedly, so only a lower position is written and fsynced.
+    /// Stores the position of suspected corruption. Readers may report the same damage repeatedly, so only a new
+    /// minimum is written and fsynced.
     void suspected(long position) throws IOException {
         if (position >= suspected) return;
         suspected = Math.min(position, suspect().orElse(position));
         suspect.write(ByteBuffer.allocate(8).putLong(suspected).array());
     }
 
-    /// There is no known damage left to search for.
+    /// Deletes the notes about suspected and unrepairable corruption, once none remains.
     void clearSuspect() throws IOException {
         suspected = Long.MAX_VALUE;
         if (suspect.read().isPresent()) suspect.clear();
@@ -82,13 +84,13 @@ final class RecoveryNotes {
     /// A range of the log whose bytes were being replaced.
     record UnfinishedRepair(long from, long until) {}
 
-    /// The range of an unfinished repair. It must be written again even if it can be read, since it may not be
-    /// durable.
+    /// Returns the range of an unfinished repair. It must be written again even if it can be read, since it may not
+    /// be durable.
     Optional<UnfinishedRepair> repairing() throws IOException {
         return repairing.read().map(ByteBuffer::wrap).map(in -> new UnfinishedRepair(in.getLong(), in.getLong()));
     }
 
-    /// New bytes are about to be written over the range.
+    /// Records that a repair is about to overwrite `range`.
     void repairingBegun(UnfinishedRepair range) throws IOException {
         repairing.write(ByteBuffer.allocate(16)
                 .putLong(range.from())
@@ -100,8 +102,8 @@ final class RecoveryNotes {
         repairing.clear();
     }
 
-    /// Makes the next start cut the log at the first damage. Bytes at `until` and above need not be fetched
-    /// again.
+    /// Makes the next startup truncate the log at the first corrupt record. Bytes at or above `until` need not be
+    /// refetched.
     void unrepairable(long until) throws IOException {
         unrepairable.write(ByteBuffer.allocate(8).putLong(until).array());
     }

@@ -3,12 +3,13 @@ package io.trijet.storage;
 
 import java.io.IOException;
 
-/// Stores where the next start resumes: the log's history, and the durable mark.
+/// Stores the state from which recovery starts: the log's history, and the durable mark.
 ///
 /// On a full disk the mark carries the terms that the history cannot store. If there are too many, the mark does not
 /// advance; damage above it is then treated as a torn tail. Owned by the log's lane.
 final class RestartPoint {
-    /// With less free space than this the history is not stored: a failed write would end the node.
+    /// The minimum free space for saving the history. With less, saving is skipped, because a failed write would
+    /// stop the node.
     private static final long ROOM_FOR_HISTORY_BYTES = 1 << 16;
 
     private final StorageContext context;
@@ -29,20 +30,20 @@ final class RestartPoint {
         return context.disk().writesInPlace() || hasRoomForHistory();
     }
 
-    /// Everything before `persisted` is durable.
+    /// Saves the history and advances the durable mark to `persisted`, as far as disk space allows.
     void moveTo(LogPoint persisted) throws IOException {
         if (history.isChanged() && hasRoomForHistory()) history.save();
         if (mark.canMove() && hasRoomForMark()) mark.moveTo(persisted);
     }
 
-    /// The same when the log is closed: durable on return.
+    /// Saves the history and the mark when the log is closed. Unlike `moveTo`, waits until the mark is durable.
     void endAt(LogPoint persisted) throws IOException {
         if (history.isChanged() && hasRoomForHistory()) history.save();
         if (mark.canMove() && hasRoomForMark()) mark.setDurably(persisted);
     }
 
-    /// The log is about to begin at `first`, in the segment at `firstSegment`. After a power cut the start must
-    /// not lie above the mark.
+    /// Stores `first`, in the segment at `firstSegment`, as the log's new start. Fsyncs the mark first, so that the
+    /// start is never above the mark after a power failure.
     void beginAt(LogPoint first, long firstSegment, LogPoint persisted) throws IOException {
         history.save();
         mark.setDurably(persisted);

@@ -9,8 +9,10 @@ import java.util.List;
 public final class Retention {
     private Retention() {}
 
-    /// - `keep`: a segment is deleted once its youngest byte is older.
-    /// - `maxBytes`: the log is kept below this size, all but the segment being written.
+    /// The limits on the age and size of the log.
+    ///
+    /// - `keep`: a segment is deleted once its newest byte is older than this.
+    /// - `maxBytes`: the log is kept below this size, except for the segment being written.
     /// - `earlyPercent`: with the disk this full, the oldest segment may be deleted whatever its age.
     /// - `rejectPercent`: the disk usage at which sends are rejected.
     public record Limits(Duration keep, long maxBytes, int earlyPercent, int rejectPercent) {
@@ -32,24 +34,24 @@ public final class Retention {
     /// Fill level of the disk.
     public enum Fullness {
         ROOMY,
-        /// Early deletion is considered.
+        /// Segments may be deleted before they expire.
         TIGHT,
-        /// Reject sends.
+        /// Sends are rejected.
         FULL
     }
 
-    /// Judges a disk by its size and free space.
+    /// Classifies a disk's usage from its size and free space.
     public static Fullness fullness(Limits limits, long totalBytes, long usableBytes) {
         double usedPercent = totalBytes <= 0 ? 100 : 100.0 * (totalBytes - usableBytes) / totalBytes;
         if (usedPercent >= limits.rejectPercent()) return Fullness.FULL;
         return usedPercent >= limits.earlyPercent() ? Fullness.TIGHT : Fullness.ROOMY;
     }
 
-    /// The position below which the log may be deleted. `needed` is the oldest position that a checkpoint or a
-    /// connected replica still needs: nothing at or above it is deleted. `segments` are oldest first. With
+    /// Returns the position below which the log may be deleted. `needed` is the oldest position that a checkpoint
+    /// or a connected replica still needs: nothing at or above it is deleted. `segments` are oldest first. With
     /// `deletesEarly` the oldest segment is deleted whatever its age.
     ///
-    /// A segment is at least as old as any after it, whatever a wrong clock wrote down when it was sealed.
+    /// A segment is at least as old as any later segment, even if an incorrect clock recorded a newer seal time.
     public static long deleteBelow(Limits limits, List<SegmentInfo> segments, boolean deletesEarly, long needed) {
         if (segments.isEmpty()) return 0;
         long logEnd = segments.getLast().end();
@@ -66,7 +68,7 @@ public final class Retention {
         return below;
     }
 
-    /// The end of the youngest segment that is too old.
+    /// Returns the end of the newest expired segment, or the start of the first segment if none has expired.
     private static long expiredEnd(Limits limits, List<SegmentInfo> segments) {
         long end = segments.getFirst().start();
         for (var segment : segments)

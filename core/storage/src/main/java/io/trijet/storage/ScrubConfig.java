@@ -19,7 +19,7 @@ public record ScrubConfig(long bytesPerSecond, Duration passEvery) {
             throw new IllegalArgumentException("scrub-every must be 0 to 365 days, was " + passEvery);
     }
 
-    /// 8 MiB/s, a pass a day.
+    /// Returns the defaults: 8 MiB/s and one pass per day.
     public static ScrubConfig defaults() {
         return new ScrubConfig(8L << 20, Duration.ofDays(1));
     }

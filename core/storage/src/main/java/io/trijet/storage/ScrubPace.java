@@ -3,12 +3,13 @@ package io.trijet.storage;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Spaces the steps of all scrubbers of a node, so that together they keep to the configured rate. One that works alone
-/// gets all of it. Any lane.
+/// A rate limiter shared by all scrubbers of a node. A scrubber that runs alone gets the whole configured rate.
+/// Thread-safe.
 public final class ScrubPace {
     private final AtomicLong freeAtNanos = new AtomicLong(Long.MIN_VALUE);
 
-    /// Books a step that uses up `stepNanos` of the rate, and returns the pause until its scrubber's next turn.
+    /// Reserves `stepNanos` of the shared time budget for one step, and returns how long the scrubber must wait
+    /// before its next step.
     long pauseAfter(long nowNanos, long stepNanos) {
         return freeAtNanos.updateAndGet(free -> Math.max(free, nowNanos) + stepNanos) - nowNanos;
     }

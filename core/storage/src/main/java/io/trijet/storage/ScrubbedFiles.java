@@ -9,7 +9,7 @@ import java.util.List;
 ///
 /// Owned by the log's lane.
 public interface ScrubbedFiles {
-    /// For a log without such files.
+    /// The implementation for a log without additional files.
     ScrubbedFiles NONE = new ScrubbedFiles() {
         @Override
         public void onSuspect(Runnable listener) {}
@@ -38,10 +38,10 @@ public interface ScrubbedFiles {
         }
     };
 
-    /// Sets the listener that runs when a reader suspects a file.
+    /// Sets the listener that runs when a reader reports a file as possibly corrupt.
     void onSuspect(Runnable listener);
 
-    /// True while a file that a reader suspects has not been checked.
+    /// Returns true while a file that was reported as possibly corrupt has not been checked.
     boolean hasSuspects();
 
     /// Begins a pass over the files that exist now.
@@ -49,9 +49,10 @@ public interface ScrubbedFiles {
 
     boolean isPassDone();
 
-    /// Checks the next bytes of a suspect file, or else of the pass: as many as fit into `buffer`. Returns how many.
+    /// Checks the next chunk of a suspect file or, if there is none, of the current pass. Returns the number of
+    /// bytes checked, at most the size of `buffer`.
     long checkNext(MemorySegment buffer);
 
-    /// Known damage that is not repaired yet, oldest first.
+    /// Returns the known damage that is not repaired yet, oldest first.
     List<DamagedRange> damage();
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Scrubber {
     /// Bytes read in one step.
     static final Tunable STEP_BYTES = new Tunable("Scrubber.STEP_BYTES", 1 << 18, 2048);
-    /// If an fsync takes longer, the disk is busy.
+    /// The fsync duration above which the disk is considered busy.
     static final long BUSY_NANOS = Duration.ofMillis(50).toNanos();
     /// Pause while the disk is busy.
     static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
@@ -58,11 +58,11 @@ final class Scrubber {
     private final Schedule ofIncluded = new Schedule();
     private long passes;
 
-    /// The passes over one of the two parts.
+    /// The pass schedule of either the log or the included files.
     private final class Schedule {
         boolean isRunning;
         long dueNanos;
-        /// The value of `passes` when the present pass of this part began, and when the last complete one did.
+        /// The value of `passes` when the current pass started, and when the last complete pass started.
         long begunIn;
 
         long completeIn = -1;
@@ -76,7 +76,8 @@ final class Scrubber {
             begunIn = passes;
         }
 
-        /// A pass counts once both parts were read from their beginning since the last one.
+        /// Ends the current pass. Increments `passes` once both the log and the included files were read in full
+        /// since the last increment.
         void end(long now) {
             isRunning = false;
             dueNanos = now + config.passEvery().toNanos();
@@ -126,7 +127,7 @@ final class Scrubber {
         return passes;
     }
 
-    /// A reader found a bad record at this position.
+    /// Schedules an urgent check because a reader found a corrupt record at `position`.
     void suspect(long position) {
         boolean isCovered = isUrgent && position >= suspect.orElse(Long.MAX_VALUE);
         lastSuspect = Math.max(position, suspect.isPresent() ? lastSuspect : position);
@@ -136,7 +137,7 @@ final class Scrubber {
         comeBackIn(HURRY_NANOS);
     }
 
-    /// The log was cut or restarted, so the range being read may be gone.
+    /// Abandons the current scan after the log was truncated or reset, because its range may no longer exist.
     void beginAgain() {
         finder = null;
         isUrgent = false;
@@ -152,7 +153,7 @@ final class Scrubber {
         if (isStarted) comeBackIn(work());
     }
 
-    /// Does one step. Returns the pause after it.
+    /// Performs one step and returns the pause before the next, in nanoseconds.
     private long work() {
         long now = context.clock().nanos();
         if (files.isSlow(now, BUSY_NANOS)) return REST_NANOS;
@@ -193,7 +194,7 @@ final class Scrubber {
         return pace.pauseAfter(now, bytes * SECOND_NANOS / Math.max(1, config.bytesPerSecond()));
     }
 
-    /// The pause after a step that began at `begunNanos`: longer than `pacedNanos` if the step was slow.
+    /// Returns the pause after a step that began at `begunNanos`: longer than `pacedNanos` if the step was slow.
     private long pause(long begunNanos, long pacedNanos) {
         long took = context.clock().nanos() - begunNanos;
         return Math.max(pacedNanos, Math.min(took * REST_PER_READ, MAX_REST_NANOS));
@@ -207,7 +208,7 @@ final class Scrubber {
         return files.finderFrom(files.base());
     }
 
-    /// False if retention deleted the bytes.
+    /// Reads the next chunk and passes it to the finder. Returns false if retention has deleted its segment.
     private boolean read(CorruptRangeFinder walking) {
         var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), walking.room()));
         if (!files.read(walking.next(), piece)) return false;

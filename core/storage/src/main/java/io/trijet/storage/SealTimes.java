@@ -13,13 +13,13 @@ import java.util.TreeMap;
 /// counts as now.
 final class SealTimes {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /// Stored dates are written anew once the wall clock was corrected by more.
+    /// The wall-clock correction above which the stored timestamps are rewritten.
     private static final long CORRECTION_MILLIS = 1_000;
 
     private final Clock clock;
     private final NavigableMap<Long, Long> storedMillis = new TreeMap<>();
     private final NavigableMap<Long, Long> sealedNanos = new TreeMap<>();
-    /// What the wall clock showed at the monotonic clock's 0 when the dates were last stored.
+    /// The offset of the wall clock from the monotonic clock when the timestamps were last stored.
     private long storedOriginMillis;
     private boolean hasWrongDates;
 
@@ -32,12 +32,12 @@ final class SealTimes {
         return clock.wallMillis() - clock.nanos() / NANOS_PER_MILLI;
     }
 
-    /// An earlier process left this date.
+    /// Adds a seal timestamp that an earlier process stored.
     void stored(long segmentStart, long wallMillis) {
         storedMillis.put(segmentStart, wallMillis);
     }
 
-    /// The segment was sealed now.
+    /// Records that the segment was sealed just now.
     void sealed(long segmentStart) {
         storedMillis.remove(segmentStart);
         sealedNanos.put(segmentStart, clock.nanos());
@@ -47,7 +47,7 @@ final class SealTimes {
         return storedMillis.containsKey(segmentStart) || sealedNanos.containsKey(segmentStart);
     }
 
-    /// How long ago the segment was sealed, at least. It must be known.
+    /// Returns a lower bound on the time since the segment was sealed. Its seal time must be known.
     long ageMillis(long segmentStart) {
         var stored = storedMillis.get(segmentStart);
         if (stored != null && stored > clock.wallMillis()) {
@@ -60,13 +60,14 @@ final class SealTimes {
         return clock.ageMillis(stored);
     }
 
-    /// True if dates are stored that were found to be wrong, or come from a wall clock that was corrected since.
+    /// Returns true if the stored timestamps must be rewritten, because one was in the future or the wall clock has
+    /// since been corrected.
     boolean isOutdated() {
         boolean isCorrected = Math.abs(originMillis() - storedOriginMillis) > CORRECTION_MILLIS;
         return hasWrongDates || (isCorrected && !sealedNanos.isEmpty());
     }
 
-    /// The date of each segment, by its start, as the wall clock is now.
+    /// Returns the seal timestamps to store, keyed by segment start and based on the current wall clock.
     SortedMap<Long, Long> toStore() {
         storedOriginMillis = originMillis();
         hasWrongDates = false;

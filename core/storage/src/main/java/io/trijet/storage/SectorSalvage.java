@@ -8,8 +8,8 @@ import java.lang.foreign.ValueLayout;
 /// Reads as much as possible from a file with unreadable sectors.
 public final class SectorSalvage {
     static final int SECTOR_BYTES = 512;
-    /// The kernel reads whole pages, so an unreadable sector makes its whole page unreadable, and each further
-    /// try may take the disk seconds.
+    /// The page size. The kernel reads whole pages, so an unreadable sector makes its whole page unreadable, and
+    /// each retry may take the disk seconds.
     private static final int PAGE_BYTES = 4096;
 
     /// Reads bytes by position.
@@ -19,8 +19,8 @@ public final class SectorSalvage {
 
     private SectorSalvage() {}
 
-    /// Fills `target` with the bytes from `position` on. Unreadable ones become noise, because zeros could
-    /// pass for a record's padding.
+    /// Fills `target` with the bytes from `position` on. Unreadable bytes are replaced with pseudo-random ones,
+    /// because zeros could be mistaken for a record's padding.
     public static void read(Source source, long position, MemorySegment target) {
         if (canRead(source, position, target)) return;
         long size = target.byteSize();
@@ -50,8 +50,8 @@ public final class SectorSalvage {
         return size;
     }
 
-    /// Start of the unreadable part that ends at `position` within its page; `position` itself if there is
-    /// none.
+    /// Returns the start of the unreadable part that ends at `position` within its page; `position` itself if there
+    /// is none.
     static long unreadableBefore(Source source, long position) {
         var one = MemorySegment.ofArray(new byte[1]);
         long from = position;
@@ -60,7 +60,7 @@ public final class SectorSalvage {
         return from;
     }
 
-    /// End of the page that holds `position`, or that ends there.
+    /// Rounds `position` up to a page boundary.
     static long pageEnd(long position) {
         return (position + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }

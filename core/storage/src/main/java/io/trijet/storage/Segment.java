@@ -17,7 +17,7 @@ final class Segment {
     private final long size;
     private final Opener opener;
 
-    /// Null while closed.
+    /// The open file; null while the file is closed.
     private @Nullable OpenSegment open;
     private long fsyncAsked;
     private long fsynced;
@@ -28,7 +28,7 @@ final class Segment {
         DiskFile open(Segment segment) throws IOException;
     }
 
-    /// `fsynced` is the position up to which the bytes are known to be durable.
+    /// Creates a segment whose bytes are known to be durable up to the position `fsynced`.
     Segment(long start, long size, Opener opener, long fsynced) {
         this.start = start;
         this.size = size;
@@ -37,7 +37,7 @@ final class Segment {
         this.fsyncAsked = fsynced;
     }
 
-    /// The file's name: its first position in 20 digits, so that names sort like positions.
+    /// Returns the file's name: its first position in 20 digits, so that names sort like positions.
     static String name(long start) {
         return String.format("%020d", start);
     }
@@ -81,12 +81,12 @@ final class Segment {
         file().read(position - start, target);
     }
 
-    /// Releases the page cache of these bytes.
+    /// Evicts the given byte range from the page cache.
     void releaseCache(long position, long length) throws IOException {
         file().releaseCache(position - start, open().mapped().asSlice(position - start, length));
     }
 
-    /// True if no fsync has been requested yet for some bytes below `written`.
+    /// Returns true if no fsync has been requested yet for some bytes below `written`.
     boolean needsFsync(long written) {
         return fsyncAsked < Math.min(written, end());
     }
@@ -104,19 +104,19 @@ final class Segment {
         fsynced = Math.max(fsynced, Math.min(position, end()));
     }
 
-    /// Everything below is durable.
+    /// Returns the position up to which this segment is durable.
     long fsynced() {
         return fsynced;
     }
 
-    /// Removes the bytes from `position` on. Earlier fsyncs covered them, so the next fsync must be requested
+    /// Lowers the fsynced position after a truncation at `position`, so that bytes rewritten there are fsynced
     /// again.
     void cutTo(long position) {
         fsynced = Math.min(fsynced, position);
         fsyncAsked = fsynced;
     }
 
-    /// True if the segment is full and durable: only readers need it any more.
+    /// Returns true if the segment is full and durable, so that only readers still need its file.
     boolean isSettled() {
         return fsynced == end();
     }
@@ -128,7 +128,7 @@ final class Segment {
         if (known != null) known.release();
     }
 
-    /// The segment is no longer part of the log.
+    /// Marks the segment as removed from the log, and releases its file.
     void retire() {
         retired = true;
         rest();

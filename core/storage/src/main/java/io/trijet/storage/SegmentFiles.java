@@ -18,7 +18,7 @@ final class SegmentFiles implements AutoCloseable {
 
     private long openStart = -1;
     private long openSize;
-    /// Null while no file is open.
+    /// The currently open segment file; null if there is none.
     private @Nullable DiskFile open;
 
     SegmentFiles(Disk disk, long segmentBytes) {
@@ -26,7 +26,7 @@ final class SegmentFiles implements AutoCloseable {
         this.segmentBytes = segmentBytes;
     }
 
-    /// Start positions of the segment files in a directory, ascending. Ignores other names.
+    /// Returns the start positions of the segment files in a directory, ascending. Ignores other names.
     static List<Long> starts(Disk disk) throws IOException {
         return disk.names().stream()
                 .filter(name -> name.matches("[0-9]{20}"))
@@ -47,7 +47,7 @@ final class SegmentFiles implements AutoCloseable {
         return disk.exists(Segment.name(segmentStart(position)));
     }
 
-    /// How many bytes the file has from `position` on; 0 without a file.
+    /// Returns the number of bytes from `position` to the end of its segment file, or 0 if the file is missing.
     long available(long position) throws IOException {
         boolean isOpen = open != null && openStart == segmentStart(position);
         if (!isOpen && !exists(position)) return 0;
@@ -60,7 +60,7 @@ final class SegmentFiles implements AutoCloseable {
         file(position).read(position % segmentBytes, target);
     }
 
-    /// Like `read`, but unreadable bytes become noise.
+    /// Reads like `read`, but replaces unreadable bytes with pseudo-random ones.
     void readWhatIsThere(long position, MemorySegment target) {
         SectorSalvage.read(this::read, position, target);
     }

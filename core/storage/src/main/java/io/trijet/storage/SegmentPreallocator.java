@@ -24,10 +24,10 @@ final class SegmentPreallocator {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
     private static final Tunable MAX_CHUNK_BYTES = new Tunable("SegmentPreallocator.MAX_CHUNK_BYTES", 1 << 20, 512);
     private static final Tunable MIN_CHUNK_BYTES = new Tunable("SegmentPreallocator.MIN_CHUNK_BYTES", 1 << 18, 512);
-    /// From this fsync size on, preallocation hardly speeds up the fsync.
+    /// The fsync size from which preallocation is skipped, because it would hardly speed up the fsync.
     static final Tunable LARGE_FSYNC_BYTES = new Tunable("SegmentPreallocator.LARGE_FSYNC_BYTES", 1 << 17, 1);
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000;
-    /// Off-heap, so that the kernel reads it without a copy.
+    /// The zeros to write. They are off-heap, so that the kernel reads them without a copy.
     private static final MemorySegment ZEROS =
             Arena.global().allocate(MAX_CHUNK_BYTES.standard()).asReadOnly();
 
@@ -38,11 +38,12 @@ final class SegmentPreallocator {
     private final int minChunkBytes;
 
     private long frontier;
-    /// The largest recent fsync. A few small ones between large ones must not start the writing of zeros.
+    /// A decaying maximum of recent fsync sizes, so that a few small fsyncs among large ones do not restart
+    /// preallocation.
     private long fsyncedBytes;
     private long fsyncedSegment = -1;
     private long retryAtNanos = Long.MIN_VALUE;
-    /// True once it was logged that the disk is too full to fill.
+    /// True if a preallocation failure has been logged since the last success.
     private boolean isReported;
 
     SegmentPreallocator(StorageContext context, Segments segments, int aheadBytes, Consumer<IOException> failed) {
@@ -53,24 +54,24 @@ final class SegmentPreallocator {
         this.failed = failed;
     }
 
-    /// Everything after `position` must be filled again.
+    /// Restarts preallocation at `position`.
     void restartAt(long position) {
         frontier = position;
         fsyncedSegment = -1;
     }
 
-    /// Up to here the log can be written without more disk space.
+    /// Returns the position up to which the log can be written without allocating disk space.
     long frontier() {
         return frontier;
     }
 
-    /// An fsync of this many bytes began; 0 if none did.
+    /// Records the size of an fsync that has just started. 0 means that none started.
     void fsynced(long bytes) {
         if (bytes > 0) fsyncedBytes = Math.max(bytes, fsyncedBytes - fsyncedBytes / 4);
     }
 
-    /// The log was written up to `writtenEnd`, the last `bytes` of it just now: fills a share of the space
-    /// ahead. Throws only if the fsync of the directory fails.
+    /// Preallocates space in proportion to a write of `bytes` that ended at `writtenEnd`. Throws only if the fsync
+    /// of the directory fails.
     void follow(long writtenEnd, long bytes) throws IOException {
         frontier = Math.max(frontier, writtenEnd);
         if (fsyncedBytes >= context.tuned(LARGE_FSYNC_BYTES)) return;
@@ -96,7 +97,7 @@ final class SegmentPreallocator {
         }));
     }
 
-    /// Fills at most so much of the segment at the frontier.
+    /// Writes up to `bytes` zeros at the frontier, within one segment, and returns that segment.
     private Segment fill(long bytes) throws IOException {
         var segment = segments.at(frontier).orElseThrow();
         long room = Math.min(bytes, segment.end() - frontier);
@@ -106,7 +107,7 @@ final class SegmentPreallocator {
         return segment;
     }
 
-    /// Returns false if the file cannot be created now.
+    /// Creates the segment at the frontier. Returns false if the file cannot be created now.
     private boolean createSegment() throws IOException {
         context.meter().add(StorageMetric.SEGMENTS_CREATED, 1);
         long start = segments.startOf(frontier);

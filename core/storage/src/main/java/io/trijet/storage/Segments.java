@@ -16,7 +16,7 @@ import java.util.Optional;
 /// Changed only by the log's lane. Any thread may look up a segment, because the array is replaced and never
 /// changed.
 final class Segments {
-    /// Above this number, a file is open only while it is being written or fsynced.
+    /// The maximum number of open files. It is exceeded only for files that are being written or fsynced.
     static final Tunable MAX_OPEN = new Tunable("Segments.MAX_OPEN", 64, 1);
 
     private final Disk disk;
@@ -33,7 +33,7 @@ final class Segments {
         this.segmentBytes = segmentBytes;
     }
 
-    /// First position of the segment that holds `position`.
+    /// Returns the first position of the segment that holds `position`.
     long startOf(long position) {
         return position - position % segmentBytes;
     }
@@ -42,7 +42,7 @@ final class Segments {
         return segmentBytes;
     }
 
-    /// The segment that holds `position`, if there is one.
+    /// Returns the segment that holds `position`, if there is one.
     Optional<Segment> at(long position) {
         var now = all;
         if (now.length == 0 || position < now[0].start()) return Optional.empty();
@@ -65,20 +65,21 @@ final class Segments {
         return addCreated(start);
     }
 
-    /// The first step of `create`, which may be repeated after a failure.
+    /// Creates the segment's file. This first step of `create` may be retried after a failure.
     void createFile(long start) throws IOException {
         // A file of this name is left from a failed attempt and was never part of the log.
         disk.delete(Segment.name(start));
         disk.create(Segment.name(start), segmentBytes).close();
     }
 
-    /// The second step of `create`. It is an fsync, so a failure must stop the log.
+    /// Fsyncs the directory and adds the new segment. A failure of this second step of `create` must stop the log,
+    /// like any failed fsync.
     Segment addCreated(long start) throws IOException {
         disk.fsyncNames();
         return add(new Segment(start, segmentBytes, this::openFile, start));
     }
 
-    /// If many files are open, closes another one that only readers may need.
+    /// Opens the segment's file. At the limit of open files, closes others that only readers may need.
     private DiskFile openFile(Segment segment) throws IOException {
         var file = disk.open(segment.name());
         for (int left = open.size(); left > 0 && open.size() >= maxOpen; left--) {
@@ -98,7 +99,7 @@ final class Segments {
         return segment;
     }
 
-    /// Deletes the segments that end at or below `position`, oldest first. Returns how many.
+    /// Deletes the segments that end at or below `position`, oldest first. Returns the number deleted.
     int deleteBelow(long position) throws IOException {
         int count = 0;
         while (all.length > 0 && all[0].end() <= position) {
@@ -111,7 +112,7 @@ final class Segments {
         return count;
     }
 
-    /// Deletes the segments that begin at or above `position`, youngest first, so that a crash leaves no gap.
+    /// Deletes the segments that begin at or above `position`, newest first, so that a crash leaves no gap.
     void deleteFrom(long position) throws IOException {
         boolean changed = false;
         while (all.length > 0 && all[all.length - 1].start() >= position) {

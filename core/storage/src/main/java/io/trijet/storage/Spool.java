@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Spool implements AutoCloseable {
     public static final Tunable MAX_HEAP_BYTES = new Tunable("Spool.MAX_HEAP_BYTES", 1 << 20, 64);
 
-    /// The file has this name only while it is being opened.
+    /// The file's temporary name, which is unlinked right after the file is created.
     private static final String NAME = "spool";
 
     private final Disk disk;
@@ -30,8 +30,8 @@ public final class Spool implements AutoCloseable {
         this.disk = disk;
     }
 
-    /// The content of a file that no longer changes; a large one is mapped. It is read once first, so that a fault of
-    /// the disk is an `IOException`.
+    /// Returns the content of an immutable file. A large file is mapped, but is read once first, so that a disk
+    /// error surfaces as an `IOException`.
     public static MemorySegment contentOf(Disk disk, String name, Tuning tuning) throws IOException {
         int maxHeapBytes = tuning.get(MAX_HEAP_BYTES);
         try (var whole = disk.open(name)) {
@@ -44,7 +44,7 @@ public final class Spool implements AutoCloseable {
         }
     }
 
-    /// The space that so many bytes take on the disk while they are in a spool.
+    /// Returns the disk space that a spool of the given size needs.
     public static long diskBytes(long bytes, Tuning tuning) {
         return bytes <= tuning.get(MAX_HEAP_BYTES) ? 0 : bytes;
     }
@@ -57,7 +57,7 @@ public final class Spool implements AutoCloseable {
         write(size, bytes);
     }
 
-    /// Replaces or adds bytes at a position that is at most `size`.
+    /// Writes `bytes` at `position`, which must not exceed `size`.
     public void write(long position, MemorySegment bytes) throws IOException {
         long end = position + bytes.byteSize();
         if (file == null && end > maxHeapBytes) moveToFile();
@@ -78,12 +78,12 @@ public final class Spool implements AutoCloseable {
         heap = new byte[0];
     }
 
-    /// All that was written. It stays valid after `close`, until the arena ends.
+    /// Returns the spool's content, which stays valid after `close` until `arena` is closed.
     public MemorySegment bytes(Arena arena) throws IOException {
         return file == null ? MemorySegment.ofArray(heap).asSlice(0, size) : file.map(size, arena);
     }
 
-    /// Makes the spool empty. It can be used again.
+    /// Empties the spool, which can then be reused.
     @Override
     public void close() throws IOException {
         if (file != null) file.close();

@@ -26,7 +26,8 @@ public record StorageConfig(
         ScrubConfig scrub,
         DivergedLimits diverged,
         long cacheBytes) {
-    /// Consumers that keep up read from memory. The pages of older bytes are reused for new ones.
+    /// The default of `cacheBytes`. Consumers that lag by less read from the page cache; older pages are reused for
+    /// new data.
     public static final long CACHE_BYTES = 256L << 20;
 
     private static final int MIB = 1 << 20;
@@ -68,7 +69,7 @@ public record StorageConfig(
                 CACHE_BYTES);
     }
 
-    /// What the largest record holds.
+    /// Returns the maximum size of a record's payload.
     public int maxPayloadBytes() {
         return maxRecordBytes - RecordLayout.HEADER_BYTES;
     }
@@ -98,17 +99,17 @@ public record StorageConfig(
                 newCacheBytes);
     }
 
-    /// For `trijet server`: segments of 1 GiB.
+    /// Returns the settings for `trijet server`, with segments of 1 GiB.
     public static StorageConfig forServer() {
         return withSegments(MAX_SEGMENT_BYTES);
     }
 
-    /// For `trijet up`: segments of 64 MiB.
+    /// Returns the settings for `trijet up`, with segments of 64 MiB.
     public static StorageConfig forLaptop() {
         return withSegments(64L * MIB);
     }
 
-    /// Defaults for everything except the segment size.
+    /// Returns the default settings for the given segment size.
     public static StorageConfig withSegments(long segmentBytes) {
         int maxRecord = (int) Math.min(segmentBytes - RecordLayout.HEADER_BYTES, 17L * MIB);
         int fillAhead = (int) Math.min(segmentBytes, 16L * MIB);

@@ -9,9 +9,9 @@ import io.trijet.environment.Tunable;
 import io.trijet.environment.Tuning;
 
 /// The parts of the environment that one shard's storage uses. `disk` is the shard's own directory
-/// (`DataDirectory.shard`), `lane` owns everything here.
+/// (`DataDirectory.shard`), and `lane` owns all storage state.
 public record StorageContext(Disk disk, Lane lane, Clock clock, Meter meter, Tuning tuning) {
-    /// Uses the standard tuning.
+    /// Creates a context with the standard tuning.
     public StorageContext(Disk disk, Lane lane, Clock clock, Meter meter) {
         this(disk, lane, clock, meter, Tuning.STANDARD);
     }

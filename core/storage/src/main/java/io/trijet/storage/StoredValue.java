@@ -34,13 +34,13 @@ public final class StoredValue {
         this.name = name;
     }
 
-    /// The value; empty if none was stored. Throws `IOException` if the file is damaged.
+    /// Returns the value; empty if none was stored. Throws `IOException` if the file is damaged.
     public Optional<byte[]> read() throws IOException {
         if (!disk.exists(name)) return Optional.empty();
         return Optional.of(valueIn(disk.read(name)).toArray(ValueLayout.JAVA_BYTE));
     }
 
-    /// The same for a value that may be too large for the heap.
+    /// Reads the value like `read`, but maps it if it is too large for the heap.
     public Optional<MemorySegment> readLarge() throws IOException {
         return disk.exists(name)
                 ? Optional.of(valueIn(Spool.contentOf(disk, name, Tuning.STANDARD)))
@@ -64,7 +64,7 @@ public final class StoredValue {
         write(List.of(MemorySegment.ofArray(value)));
     }
 
-    /// The same for a value that consists of these parts, and may be too large for the heap.
+    /// Durably replaces the value with the concatenation of `parts`, which may be too large for the heap.
     public void write(List<MemorySegment> parts) throws IOException {
         var header = MemorySegment.ofArray(new byte[HEADER_BYTES]);
         header.set(INT, MARK, MAGIC);

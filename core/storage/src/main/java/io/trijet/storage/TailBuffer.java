@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class TailBuffer implements AutoCloseable {
     private final int usualBytes;
 
-    /// Garbage-collected, because a simulated process that dies does not close its log.
+    /// The normal-sized buffer. It is freed by the garbage collector, because a simulated process that crashes does
+    /// not close its log.
     private final MemorySegment usual;
 
     private @Nullable Arena large;
@@ -60,7 +61,7 @@ final class TailBuffer implements AutoCloseable {
         this.writer = new RecordWriter(bytes);
     }
 
-    /// Position of the first byte that is not written yet.
+    /// Returns the position of the first byte that is not written yet.
     long start() {
         return first + written;
     }
@@ -73,30 +74,31 @@ final class TailBuffer implements AutoCloseable {
         return used == written;
     }
 
-    /// True if so many more bytes fit into a usual batch.
+    /// Returns true if the unwritten bytes plus `more` fit into the normal batch size.
     boolean hasRoom(long more) {
         return used - written + more <= usualBytes;
     }
 
-    /// The bytes from `position` on, written or not.
+    /// Returns `length` buffered bytes starting at `position`, whether or not they were written to the file.
     MemorySegment from(long position, long length) {
         return bytes.asSlice(position - first, length);
     }
 
-    /// Views as many whole records from `position` on as fit into `maxBytes`, out of the `length` bytes that
-    /// are here.
+    /// Returns a view of as many whole records from `position` on as fit into `maxBytes`, but at least one.
+    /// `length` is the number of bytes available.
     LogView glance(long position, long length, int maxBytes) {
         var records = from(position, length);
         long whole = MappedReads.wholeRecords(records, length, maxBytes);
         return new Glance(records.asSlice(0, whole).asReadOnly());
     }
 
-    /// True if the record at `position` is in the buffer.
+    /// Returns true if the record at `position` is in the buffer.
     boolean holds(long position) {
         return position >= first && position < end();
     }
 
-    /// The checksum that the record at `position` follows. The record must be in the buffer.
+    /// Returns the checksum of the predecessor of the record at `position`. The record at `position` must be in the
+    /// buffer.
     int previousAt(long position) {
         return RecordLayout.previous(bytes, position - first);
     }
@@ -120,7 +122,7 @@ final class TailBuffer implements AutoCloseable {
         used += (int) records.byteSize();
     }
 
-    /// Everything in the buffer was written.
+    /// Marks all buffered bytes as written to the file.
     void wrote() {
         written = used;
         if (large != null) beginAt(end());
@@ -143,7 +145,7 @@ final class TailBuffer implements AutoCloseable {
         else grow(Math.max(waiting + more, Math.min(2 * bytes.byteSize(), Integer.MAX_VALUE - 8)));
     }
 
-    /// Moves the unwritten part to `memory` and drops the written one.
+    /// Moves the unwritten bytes to the start of `memory` and discards the written bytes.
     private void moveTo(MemorySegment memory) {
         assert glances == 0 : "the log was appended to while it was being read";
         MemorySegment.copy(bytes, written, memory, 0, used - written);

@@ -8,7 +8,8 @@ import java.util.function.Predicate;
 final class Bisection {
     private Bisection() {}
 
-    /// The index of the first element that `isReached`, as all later ones are; the size if there is none.
+    /// Returns the index of the first element that satisfies `isReached`, or the list's size if none does. All
+    /// later elements must satisfy it too.
     static <T> int first(List<T> sorted, Predicate<T> isReached) {
         int low = 0;
         int high = sorted.size();

@@ -58,7 +58,7 @@ public final class Checkpoints {
         this.failed = failed;
     }
 
-    /// Finds the checkpoints on the disk. `failed` is called once if the disk fails: the node must end.
+    /// Finds the checkpoints on the disk. `failed` is called once if the disk fails: the node must then stop.
     public static Checkpoints open(StorageContext context, Consumer<IOException> failed) throws IOException {
         var checkpoints = new Checkpoints(context, context.disk().directory(DIRECTORY), failed);
         checkpoints.openAll();
@@ -82,7 +82,7 @@ public final class Checkpoints {
         disk.fsyncNames();
     }
 
-    /// Empty if the checkpoint is incomplete or unreadable.
+    /// Returns the content of a checkpoint file, or empty if it is incomplete or unreadable.
     private static Optional<MemorySegment> read(Disk disk, String name, Tuning tuning) {
         try {
             return Optional.of(Spool.contentOf(disk, name, tuning)).filter(content -> isSound(content, name));
@@ -97,7 +97,7 @@ public final class Checkpoints {
     private void writeAgain(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
             int pieceBytes = context.tuned(Spool.MAX_HEAP_BYTES);
-            // Through copies, because the content may be a mapping of this very file.
+            // Copy each chunk first, because `content` may be a mapping of this same file.
             for (long at = 0; at < content.byteSize(); at += pieceBytes) {
                 var piece = content.asSlice(at, Math.min(pieceBytes, content.byteSize() - at));
                 file.write(at, MemorySegment.ofArray(piece.toArray(ValueLayout.JAVA_BYTE)));
@@ -106,7 +106,8 @@ public final class Checkpoints {
         }
     }
 
-    /// Does not wait for the deletion: if a power cut brings a file back, the next start deletes it again.
+    /// Deletes all but the newest checkpoints, without an fsync. If a file reappears after a power failure, the
+    /// next startup deletes it again.
     private void deleteOld() throws IOException {
         while (durable.size() > KEPT)
             disk.delete(RunFile.name(durable.pollFirstEntry().getKey()));
@@ -119,7 +120,7 @@ public final class Checkpoints {
                 && name.equals(RunFile.name(content.get(RunFile.LONG, SEQUENCE)));
     }
 
-    /// The youngest whole checkpoint.
+    /// Returns the newest intact checkpoint.
     public Optional<Checkpoint> latest() {
         for (long each : durable.descendingKeySet()) {
             String name = RunFile.name(each);
@@ -133,7 +134,7 @@ public final class Checkpoints {
         return Optional.empty();
     }
 
-    /// The state of the youngest whole checkpoint in a shard's directory, which is not changed.
+    /// Returns the state of the newest intact checkpoint in a shard's directory, without modifying the directory.
     public static Optional<MemorySegment> latestIn(Disk shard) throws IOException {
         if (!shard.hasDirectory(DIRECTORY)) return Optional.empty();
         var disk = shard.directory(DIRECTORY);
@@ -143,14 +144,15 @@ public final class Checkpoints {
                 .map(content -> content.asSlice(HEADER_BYTES));
     }
 
-    /// Position of the oldest checkpoint that is kept: the log from there on is still needed. 0 without one.
+    /// Returns the position of the oldest retained checkpoint, or 0 if there is none. The log is still needed from
+    /// that position on.
     public long durablePosition() {
         return durable.isEmpty() ? 0 : durable.firstEntry().getValue();
     }
 
-    /// Writes a checkpoint without waiting; `whenDurable` runs on the lane. False, and nothing happens, while
-    /// another one is being written or the disk has no room for it: the log has the same information, and
-    /// needs the remaining space.
+    /// Writes a checkpoint asynchronously, and then runs `whenDurable` on the lane. Returns false and does nothing
+    /// if another checkpoint is being written or the disk is too full: the log has the same information, and needs
+    /// the remaining space.
     public boolean save(long position, MemorySegment state, Runnable whenDurable) throws IOException {
         if (saving || isPutOff(state.byteSize())) return false;
         long number = ++sequence;
@@ -168,12 +170,12 @@ public final class Checkpoints {
         return true;
     }
 
-    /// For a state that is being encoded.
+    /// Creates a spool into which a checkpoint's state can be encoded.
     public Spool newSpool() {
         return new Spool(context.disk(), context.tuning());
     }
 
-    /// True, and counted, if the disk has no room for a state of this size.
+    /// Returns true, and counts a skipped checkpoint, if the disk has no room for a state of this size.
     public boolean isPutOff(long stateBytes) throws IOException {
         if (disk.usableBytes() >= HEADER_BYTES + stateBytes + LEFT_FOR_THE_LOG_BYTES) return false;
         context.meter().add(StorageMetric.CHECKPOINTS_PUT_OFF, 1);
@@ -211,7 +213,7 @@ public final class Checkpoints {
         whenDurable.run();
     }
 
-    /// Deletes checkpoints above `position`, because the log they follow from was cut.
+    /// Deletes the checkpoints above `position`, where the log was truncated.
     public void truncateAfter(long position) throws IOException {
         cutAt = Math.min(cutAt, position);
         for (var each : durable.entrySet()) if (each.getValue() > position) disk.delete(RunFile.name(each.getKey()));
@@ -219,7 +221,8 @@ public final class Checkpoints {
         disk.fsyncNames();
     }
 
-    /// Makes this the only checkpoint, for a replica that installs a snapshot. Blocks; durable on return.
+    /// Replaces all checkpoints with the given one, for a replica that installs a snapshot. Blocks; durable on
+    /// return.
     public void replaceAll(long position, MemorySegment state) throws IOException {
         cutAt = -1;
         long number = ++sequence;

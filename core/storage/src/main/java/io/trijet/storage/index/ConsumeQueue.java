@@ -15,19 +15,21 @@ final class ConsumeQueue {
     private final int number;
     private EntryBuffer pending = EntryBuffer.NONE;
 
-    /// Of what the log has. The fields and methods here are about that, unless they say otherwise.
+    /// The first offset whose record is in the log. Unless stated otherwise, the members of this class ignore kept
+    /// messages.
     private long minOffset;
-    /// The first offset of what is kept although the log begins after it.
+    /// The offset of the first kept message below the log's start, or `OlderMessages.NOTHING`.
     private long olderFrom = OlderMessages.NOTHING;
 
     private long pendingFirst;
     private boolean isNoted;
 
-    /// The records of the entries in runs lie between these positions of the log. Both are 0 if there are none.
+    /// The range of log positions that contains the records of the entries stored in runs. Both bounds are 0 if no
+    /// entry is stored.
     private long storedFrom;
 
     private long storedTo;
-    /// The offset of the first of these entries.
+    /// The offset of the first entry that is stored in a run.
     private long storedFirst;
 
     ConsumeQueue(QueueKey key, int number, long nextOffset) {
@@ -41,17 +43,17 @@ final class ConsumeQueue {
         return key;
     }
 
-    /// Counts the queues in the order in which this process came to know them.
+    /// Returns the queue's sequence number, assigned in the order in which this process registered the queues.
     int number() {
         return number;
     }
 
-    /// The first offset that can be read, from the log or from what is kept besides.
+    /// Returns the first readable offset, including kept messages.
     long minOffset() {
         return Math.min(minOffset, olderFrom);
     }
 
-    /// The first offset whose record the log has.
+    /// Returns the first offset whose record is in the log.
     long firstInLog() {
         return minOffset;
     }
@@ -76,7 +78,7 @@ final class ConsumeQueue {
         return new QueueRange(minOffset(), maxOffset());
     }
 
-    /// True if `QueueRanges` already knows that the range has changed.
+    /// Returns true if `QueueRanges` already lists this queue as changed.
     boolean isNoted() {
         return isNoted;
     }
@@ -91,7 +93,8 @@ final class ConsumeQueue {
         pending.add(entry);
     }
 
-    /// Sets the first offset. Only for an empty queue: a replica's log may begin before its checkpoint.
+    /// Sets the first offset of an empty queue, which is needed because a replica's log may start before its
+    /// checkpoint. Throws if the queue is not empty.
     private void beginAt(long queueOffset) {
         boolean empty = minOffset == maxOffset();
         if (!empty)
@@ -100,7 +103,7 @@ final class ConsumeQueue {
         restartAt(queueOffset);
     }
 
-    /// Forgets all entries.
+    /// Discards all entries and continues at `nextOffset`.
     void restartAt(long nextOffset) {
         storedBetween(0, 0);
         cutPendingTo(0);
@@ -117,7 +120,8 @@ final class ConsumeQueue {
         return storedTo > 0;
     }
 
-    /// True if the run's line with this queue's key is one of its extents, possibly an empty one.
+    /// Returns true if the run overlaps this queue's stored range. Only then does the run's table line for this key
+    /// describe an extent (possibly empty) of this queue.
     boolean spans(RunFile run) {
         return run.to() > storedFrom && run.from() < storedTo;
     }
@@ -127,7 +131,7 @@ final class ConsumeQueue {
         if (remaining == 0) pending = EntryBuffer.NONE;
     }
 
-    /// The entry with this offset; null outside `[firstInLog, maxOffset)`.
+    /// Returns the entry with this offset; null outside `[firstInLog, maxOffset)`.
     @Nullable
     QueueEntry get(long queueOffset, QueueRuns runs) throws IOException {
         if (queueOffset < minOffset || queueOffset >= maxOffset()) return null;
@@ -135,7 +139,8 @@ final class ConsumeQueue {
         return runs.extentWith(this, queueOffset, storedFrom, storedTo).get(queueOffset);
     }
 
-    /// A run that was opened or just written has the next `count` entries, which are no longer pending.
+    /// Records that the next `count` entries are stored in `run`, which was just opened or written, and removes
+    /// them from memory.
     void stored(RunFile run, int count) {
         if (count == 0) return;
         if (!hasStored()) storedFirst = pendingFirst;
@@ -150,7 +155,7 @@ final class ConsumeQueue {
         pending.writeTo(out, first, end, pendingFirst, checksum);
     }
 
-    /// The queue's `maxOffset` when the run began. Reads only older runs.
+    /// Returns the queue's `maxOffset` at the start of `run`. Reads only older runs.
     long offsetBefore(RunFile run, QueueRuns runs) throws DamagedRunException {
         if (run.from() >= storedTo) return pendingFirst;
         return run.from() <= storedFrom
@@ -158,19 +163,19 @@ final class ConsumeQueue {
                 : runs.extent(this, runs.at(run.from() - 1)).end();
     }
 
-    /// True if it has no message in a record at or above `position`.
+    /// Returns true if the queue has no message in a record at or above `position`.
     boolean isEmptyFrom(long position, QueueRuns runs) throws IOException {
         if (pending.count() > 0) return pending.record(pending.count() - 1) < position;
         return firstAtOrAbove(position, runs) == pendingFirst;
     }
 
-    /// Hides messages whose record lies below `position`. Their entries stay, because the log may be cut
+    /// Hides messages whose record lies below `position`. Their entries stay, because the log may be truncated
     /// before the record that hid them.
     void hideBelow(long position, QueueRuns runs) throws IOException {
         minOffset = Math.max(minOffset, firstAtOrAbove(position, runs));
     }
 
-    /// Ends hiding.
+    /// Makes the messages hidden by `hideBelow` visible again.
     void showAll() {
         minOffset = hasStored() ? storedFirst : pendingFirst;
     }
@@ -212,8 +217,8 @@ final class ConsumeQueue {
         minOffset = Math.min(minOffset, maxOffset());
     }
 
-    /// Drops the extent of the youngest run, which is being deleted. Its messages in records below `position`
-    /// become pending again.
+    /// Drops the extent of the newest run, which is being deleted. Its messages in records below `position` become
+    /// pending again.
     void dropExtent(RunFile run, long position, QueueRuns runs, RowBlocks blocks) throws IOException {
         cutPendingTo(0);
         if (!spans(run)) return;
@@ -225,7 +230,8 @@ final class ConsumeQueue {
         minOffset = Math.min(minOffset, maxOffset());
     }
 
-    /// The youngest run, which the queue spans, was replaced by a shorter one with this extent.
+    /// Called when the newest run, which this queue spans, was replaced by a truncated run. `extent` is the queue's
+    /// extent in the new run.
     void shortened(QueueExtent extent) {
         storedBetween(storedFrom, Math.min(storedTo, extent.run().to()));
         pendingFirst = extent.end();

@@ -46,7 +46,7 @@ public final class ConsumeQueues extends RunIndex {
     private TablePages mergedPages = new TablePages();
 
     private long keptFrom;
-    /// Entries that are in no file yet.
+    /// The number of entries that have not been written to a run yet.
     private int pending;
 
     private ConsumeQueues(
@@ -64,8 +64,8 @@ public final class ConsumeQueues extends RunIndex {
         account();
     }
 
-    /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the
-    /// node must end.
+    /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the node
+    /// must then stop.
     public static ConsumeQueues open(
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
@@ -86,8 +86,8 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
     }
 
-    /// True if the queue has had a message, or memory is now set aside for it. Asked on the leader, before a send.
-    /// `heapBytes` returns the heap of the smallest replica.
+    /// Reserves memory for a new queue. Returns true if that succeeds or the queue is already known. Called on the
+    /// leader before a send. `heapBytes` supplies the smallest heap size among the replicas.
     public boolean admit(QueueKey key, LongSupplier heapBytes) {
         if (queues.isKnownOrExpected(key)) return true;
         if (!memory.hasResidentRoom(KnownQueues.heapBytes(key), heapBytes.getAsLong())) return false;
@@ -96,18 +96,19 @@ public final class ConsumeQueues extends RunIndex {
         return true;
     }
 
-    /// Leadership has ended: frees what `admit` set aside for queues that still have no message, and may never get one.
+    /// Releases the memory that `admit` reserved for queues that still have no message, and may never get one.
+    /// Called when leadership ends.
     public void forgetAdmitted() {
         queues.forgetExpected();
     }
 
-    /// Sets where the messages are that are kept although the log no longer has them.
+    /// Sets the index of the kept messages below the log's start.
     public void continueInto(OlderMessages messages) {
         older.from(messages);
         older.lookAgain(queues.values());
     }
 
-    /// More messages of these topics are kept, or fewer.
+    /// Updates the first offsets of the given topics' queues after their kept messages have changed.
     public void olderChanged(Collection<String> topics) {
         topics.forEach(older::lookAgain);
     }
@@ -121,10 +122,11 @@ public final class ConsumeQueues extends RunIndex {
         pending++;
     }
 
-    /// The queue whose next offset is `queueOffset`, which does not follow on what is known of it.
+    /// Returns the queue to append to when the key is unknown or `queueOffset` is not its next offset, creating or
+    /// replacing the queue if necessary.
     private ConsumeQueue begin(QueueKey key, @Nullable ConsumeQueue known, long queueOffset) throws IOException {
         if (known != null) {
-            // It has entries of a queue that is replaced.
+            // The run being written may contain entries of the queue that is about to be replaced.
             next.settle();
             if (!isForgottenByLeader(known, queueOffset)) return known;
             pending -= known.pendingCount();
@@ -132,14 +134,14 @@ public final class ConsumeQueues extends RunIndex {
         return queues.create(key, queueOffset);
     }
 
-    /// True if the leader has forgotten the queue before this member did: it then continues at the queue's
-    /// floor. That may happen if the leader's index is damaged, or if it runs another version.
+    /// Returns true if the leader dropped the queue before this replica did, so that its offsets jump to the floor
+    /// (see `DeletedQueues`). This can happen if the leader's index is damaged or the leader runs another version.
     private boolean isForgottenByLeader(ConsumeQueue queue, long queueOffset) throws IOException {
         return queueOffset > queue.maxOffset() && isEmptyFrom(queue, forgotten.logStart());
     }
 
-    /// The record at `at` deletes this topic. The messages of its queues are hidden. The queues stay known
-    /// until the log no longer has their messages.
+    /// Applies a topic deletion from the record at `at`, and hides the topic's messages. Its queues stay known
+    /// until their messages have left the log.
     public void topicDeleted(String topic, long at) throws IOException {
         if (at < position) return;
         queues.topicDeleted(topic);
@@ -165,68 +167,69 @@ public final class ConsumeQueues extends RunIndex {
         }
     }
 
-    /// Position of the last record that deleted the topic, 0 if the log has none. Messages below it are
+    /// Returns the position of the last record that deleted the topic, 0 if the log has none. Messages below it are
     /// hidden.
     public long deletedAt(String topic) {
         return forgotten.deletedAt(topic);
     }
 
-    /// True if the queue still has all messages since its topic was created.
+    /// Returns true if the queue still has all messages since its topic was created.
     public boolean isWhole(QueueKey key) {
         long created = deletedAt(key.topic());
         return minOffset(key) == 0 || (created > keptFrom && created >= topicStart(key.topic()));
     }
 
-    /// The record at `at` says that the topic begins at `start`: its messages in records below are hidden. With
-    /// `TopicStarts.OF_THE_LOG` it begins where the log does. A start also ends the hiding by a higher one whose
-    /// record was truncated: hidden messages are not copied out of the log, so the kept ones would have a gap.
+    /// Applies a topic's new `start` from the record at `at`, and hides its messages below `start`.
+    /// `TopicStarts.OF_THE_LOG` means that the topic starts where the log does. Also reveals messages that were
+    /// hidden by a higher start whose record was truncated: hidden messages are not copied out of the log, so the
+    /// kept messages would otherwise have a gap.
     public void topicBegins(String topic, long start, long at) throws IOException {
         if (at < position) return;
         long before = topicStart(topic);
         starts.put(topic, start);
-        // A repeated start must show nothing: it may lie below a deletion that is no longer remembered.
+        // A repeated start must not reveal messages: it may lie below a deletion that is no longer remembered.
         boolean mayShow = start != TopicStarts.OF_THE_LOG && (before == TopicStarts.OF_THE_LOG || start < before);
         if (mayShow) recomputeHidden(topic);
         else hide(topic, start);
         older.lookAgain(topic);
     }
 
-    /// Where the topic begins, if it has a start of its own; else `TopicStarts.OF_THE_LOG`.
+    /// Returns the topic's own start position, or `TopicStarts.OF_THE_LOG` if it has none.
     public long topicStart(String topic) {
         return starts.of(topic);
     }
 
-    /// No message of the topic in a record below is served.
+    /// Returns the log position below which no message of the topic is served.
     public long servedFrom(String topic) {
         long start = topicStart(topic);
         return Math.max(deletedAt(topic), start == TopicStarts.OF_THE_LOG ? keptFrom : start);
     }
 
-    /// The first offset of the queue whose record the log has; its `maxOffset` if there is none.
+    /// Returns the queue's first offset whose record is in the log, or its `maxOffset` if there is none.
     public long firstInLog(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? forgotten.floor(key) : queue.firstInLog();
     }
 
-    /// Where the log begins, by the last record that said so; 0 if none did, or if this index was restarted without
-    /// what came before it.
+    /// Returns the position in the last indexed `LOG_START` record, or 0 if there was none or the index was reset
+    /// without its earlier state.
     public long logStart() {
         return forgotten.logStart();
     }
 
-    /// False if the record that let the log be deleted is not indexed, as after a crash. `minOffset` may then be above
-    /// messages that are kept.
+    /// Returns false if the `LOG_START` record that allowed the last segment deletion is not indexed yet, as after
+    /// a crash. `minOffset` may then skip kept messages.
     public boolean knowsLogStart() {
         return logStart() >= keptFrom;
     }
 
-    /// Every topic that has a start of its own.
+    /// Returns the start position of every topic that has its own.
     public SortedMap<String, Long> topicStarts() {
         return starts.all();
     }
 
-    /// The record at `at` says that the log begins at `start` now, or will soon. Forgets the queues of deleted
-    /// topics that have no messages above the previous start: no member has those messages any more.
+    /// Applies the `LOG_START` record at `at`, which allows deleting the log below `start`. Drops the queues of
+    /// deleted topics that have no messages above the previous start, because no replica still has their messages.
     public void logBegins(long start, long at) throws IOException {
         if (at < position) return;
         next.settle();
@@ -238,7 +241,8 @@ public final class ConsumeQueues extends RunIndex {
                 forgotten.forgetDeletions(queue.key().topic(), before);
                 continue;
             }
-            // Also for a queue that stays: members of earlier versions forget it here, and must have the same floor.
+            // Raise the floor even if the queue is retained: older versions drop it here, and all replicas must
+            // have the same floor.
             forgotten.raiseFloor(queue);
             if (isKept.test(queue.key().topic())) continue;
 
@@ -286,46 +290,46 @@ public final class ConsumeQueues extends RunIndex {
         pending -= next.entries();
     }
 
-    /// The first offset that the queue still has, in the log or besides; `maxOffset` if it is empty.
+    /// Returns the queue's first available offset, including kept messages, or `maxOffset` if the queue is empty.
     public long minOffset(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? forgotten.floor(key) : queue.minOffset();
     }
 
-    /// The offset of the queue's next message. For an unknown queue this is above every offset it ever had,
-    /// mostly 0.
+    /// Returns the offset of the queue's next message. For an unknown queue this is above every offset it ever had,
+    /// and usually 0.
     public long maxOffset(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? forgotten.floor(key) : queue.maxOffset();
     }
 
-    /// The offset after the queue's last message; 0 if it had none, or was forgotten long ago.
+    /// Returns the offset after the queue's last message; 0 if it had none, or was forgotten long ago.
     public long usedEnd(QueueKey key) {
         var queue = queues.get(key);
         return queue == null ? forgotten.recentEnd(key) : queue.maxOffset();
     }
 
-    /// Every known queue with its offsets. The map is immutable and thread-safe; it costs as much as has
-    /// changed since the last call.
+    /// Returns the offset range of every known queue, as an immutable, thread-safe map. The cost is proportional to
+    /// the changes since the last call.
     public SortedMap<QueueKey, QueueRange> ranges() {
         return DeletedQueues.queuesOf(ranges.asOfNow());
     }
 
-    /// Like `ranges`, with what `DeletedQueues` remembers: goes into a checkpoint for a new replica, for
-    /// `resetTo`.
+    /// Returns `ranges` plus the bookkeeping entries of `DeletedQueues`. They go into a checkpoint, from which a
+    /// new replica calls `resetTo`.
     public SortedMap<QueueKey, QueueRange> allRanges() {
         return ranges.asOfNow();
     }
 
-    /// Every known queue with its `maxOffset`, sorted.
+    /// Returns every known queue with its `maxOffset`, sorted.
     public SortedMap<QueueKey, Long> maxOffsets() {
         var offsets = new TreeMap<QueueKey, Long>();
         ranges().forEach((key, range) -> offsets.put(key, range.maxOffset()));
         return offsets;
     }
 
-    /// The entry with this offset; empty outside `[minOffset, maxOffset)`, and where the index of what is kept
-    /// besides the log is damaged.
+    /// Returns the entry at `queueOffset`, or empty if the offset is outside `[minOffset, maxOffset)` or its entry
+    /// in a kept file is corrupt.
     public Optional<QueueEntry> get(QueueKey key, long queueOffset) throws IOException {
         var queue = queues.get(key);
         if (queue == null) return Optional.empty();
@@ -342,8 +346,8 @@ public final class ConsumeQueues extends RunIndex {
         return queueOffset < queue.firstInLog() && queueOffset >= queue.minOffset();
     }
 
-    /// At most `maxCount` entries from this offset on; empty outside `[minOffset, maxOffset)`, and where the index
-    /// of what is kept besides the log is damaged. Fewer come before such a place.
+    /// Returns up to `maxCount` entries starting at `queueOffset`, or none if that is outside `[minOffset,
+    /// maxOffset)`. Stops before a corrupt entry of a kept file.
     public List<QueueEntry> get(QueueKey key, long queueOffset, int maxCount) throws IOException {
         var queue = queues.get(key);
         if (queue == null || queueOffset < queue.minOffset()) return List.of();
@@ -360,7 +364,7 @@ public final class ConsumeQueues extends RunIndex {
         return found;
     }
 
-    /// Offsets are never reused.
+    /// Deletes the entries of records below the given position. Their offsets are never reused.
     @Override
     public void deleteBelow(long below) throws IOException {
         keptFrom = Math.max(keptFrom, below);
@@ -378,7 +382,7 @@ public final class ConsumeQueues extends RunIndex {
         runs.dropClosed();
     }
 
-    /// Marks the damaged run and all later ones to be rebuilt at the next start. The end of each queue at the
+    /// Marks the damaged run and all later ones to be rebuilt at the next startup. The end of each queue at the
     /// run's beginning stays known, because offsets are never reused.
     private IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
@@ -413,7 +417,7 @@ public final class ConsumeQueues extends RunIndex {
         position = cut;
         for (var topic : undeleted) recomputeHidden(topic);
         older.lookAgain(queues.values());
-        // Messages that the log no longer has could not be added again.
+        // Flush now, because messages that have left the log could not be reindexed after a crash.
         if (files.position() < keptFrom) flush();
     }
 
@@ -438,7 +442,7 @@ public final class ConsumeQueues extends RunIndex {
         for (var queue : queues.values()) if (queue.spans(run)) queue.shortened(runs.extent(queue, shorter));
     }
 
-    /// Restarts empty at `position` with these queue ends, for a replica that installs a snapshot.
+    /// Resets the index to empty at `start`, with the given end offsets, for a replica that installs a snapshot.
     public void resetTo(long start, SortedMap<QueueKey, Long> maxOffsets) throws IOException {
         merger.giveUp();
         next.giveUp();

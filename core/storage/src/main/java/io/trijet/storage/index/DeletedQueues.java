@@ -28,22 +28,23 @@ final class DeletedQueues {
     private static final int MAX_RECENT_ENDS = 1024;
     private static final String DELETED = "!";
     private static final QueueKey LOG_START = new QueueKey("", -1);
-    /// Sorts after all keys above and before all queues: no topic's name begins with either.
+    /// A key that sorts after all bookkeeping keys and before all real queues, because no topic name starts with a
+    /// space, `!` or `"`.
     private static final QueueKey FIRST_QUEUE = new QueueKey("\"", Integer.MIN_VALUE);
 
     private final KnownQueues all;
     private final QueueRanges ranges;
 
-    /// The ends of the queues that were dropped last. Not stored, so members may differ.
+    /// The end offsets of the most recently dropped queues. They are not persisted, so replicas may differ.
     private final SequencedMap<QueueKey, Long> recentEnds = new LinkedHashMap<>();
 
-    /// `all` has every known queue and the values stored here.
+    /// Creates an instance that stores its bookkeeping entries in `all`, alongside the real queues.
     DeletedQueues(KnownQueues all, QueueRanges ranges) {
         this.all = all;
         this.ranges = ranges;
     }
 
-    /// Only the queues, without the values stored here.
+    /// Returns the real queues in `ranges`, without the bookkeeping entries.
     static SortedMap<QueueKey, QueueRange> queuesOf(SortedMap<QueueKey, QueueRange> ranges) {
         boolean isAll = ranges.isEmpty() || ranges.firstKey().compareTo(FIRST_QUEUE) > 0;
         return isAll ? ranges : ranges.tailMap(FIRST_QUEUE);
@@ -58,12 +59,12 @@ final class DeletedQueues {
         return new QueueKey("", (int) Long.remainderUnsigned(mixed, BUCKETS));
     }
 
-    /// The first offset of a queue that is not known.
+    /// Returns the offset at which an unknown queue starts.
     long floor(QueueKey queue) {
         return value(floorOf(queue));
     }
 
-    /// The start of the log, according to the last record that stated it.
+    /// Returns the position in the last indexed `LOG_START` record.
     long logStart() {
         return value(LOG_START);
     }
@@ -73,8 +74,8 @@ final class DeletedQueues {
         return known == null ? 0 : known.maxOffset();
     }
 
-    /// Remembers every deletion, because the log may be cut between two. Adding the same record again changes
-    /// nothing.
+    /// Records a topic deletion. Earlier deletions are retained, because the log may be truncated between two of
+    /// them. Idempotent.
     void topicDeleted(String topic, long position) {
         var known = all(DELETED + topic);
         for (var deletion : known.values()) if (deletion.maxOffset() == position) return;
@@ -82,27 +83,27 @@ final class DeletedQueues {
         all.remember(new QueueKey(DELETED + topic, number), position);
     }
 
-    /// Position of the last record that deleted the topic; 0 if none is remembered.
+    /// Returns the position of the last record that deleted the topic; 0 if none is remembered.
     long deletedAt(String topic) {
         long last = 0;
         for (var deletion : all(DELETED + topic).values()) last = Math.max(last, deletion.maxOffset());
         return last;
     }
 
-    /// Deleted topics with the position of the last record that deleted each.
+    /// Returns the deleted topics with the position of the last record that deleted each.
     SortedMap<String, Long> deletions() {
         var found = new TreeMap<String, Long>();
         for (var one : all.values()) if (isDeletion(one.key())) found.merge(topicOf(one), one.maxOffset(), Math::max);
         return found;
     }
 
-    /// The known queues of this topic.
+    /// Returns the known queues of this topic.
     List<ConsumeQueue> queuesOf(String topic) {
         return all(topic).keySet().stream().map(all::get).toList();
     }
 
     private SortedMap<QueueKey, QueueRange> all(String topic) {
-        // Up to the smallest string above the name.
+        // The exclusive upper bound is the smallest string greater than the topic name.
         return ranges.asOfNow()
                 .subMap(new QueueKey(topic, Integer.MIN_VALUE), new QueueKey(topic + '\0', Integer.MIN_VALUE));
     }
@@ -111,9 +112,9 @@ final class DeletedQueues {
         return deletion.key().topic().substring(DELETED.length());
     }
 
-    /// The log now begins at `start`. Returns the queues of topics that were deleted below the previous start. Those
-    /// without a message from there on are to be forgotten. A topic that `isKept` outside the log may have been
-    /// recreated, and have messages only there. Its last deletion is remembered until that is no longer so.
+    /// Records the log's new start, and returns the queues of topics that were deleted below the previous start.
+    /// The caller drops those that have no later message. A topic for which `isKept` is true may have been
+    /// recreated and have messages only in kept files, so its last deletion is retained until `isKept` is false.
     List<ConsumeQueue> logBegins(long start, Predicate<String> isKept) {
         long before = logStart();
         all.remember(LOG_START, start);
@@ -153,8 +154,8 @@ final class DeletedQueues {
         all.remember(floor, Math.max(value(floor), queue.maxOffset()));
     }
 
-    /// The log, which begins at `start`, now ends at `end`. Returns the topics whose deletion was cut: they exist
-    /// again.
+    /// Reverts the entries of records at or above `end`, where the log is truncated. `start` is the log's start.
+    /// Returns the topics whose deletion was reverted.
     Set<String> truncateAfter(long start, long end) {
         // A logged start above the end would apply to records that are yet to come.
         if (logStart() > end) all.remember(LOG_START, Math.min(start, end));

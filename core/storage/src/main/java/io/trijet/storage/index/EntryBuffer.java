@@ -9,12 +9,12 @@ import java.util.zip.CRC32C;
 final class EntryBuffer {
     static final int WORDS = 3;
 
-    /// Stands for the buffer of every queue without entries in memory. Nothing is added to it.
+    /// The shared empty buffer of all queues without entries in memory. It must not be modified.
     static final EntryBuffer NONE = new EntryBuffer(new RowBlocks(WORDS, Tuning.STANDARD));
 
     private final LongRows rows;
 
-    /// `blocks` is shared by all queues.
+    /// Creates a buffer that allocates from `blocks`, the pool shared by all queues.
     EntryBuffer(RowBlocks blocks) {
         this.rows = new LongRows(blocks);
     }

@@ -24,7 +24,7 @@ final class EntryCache {
     private long bytes;
     private int evicted;
 
-    /// The pages of a table have negative numbers.
+    /// A cached block of entries or, if `number` is negative, a page of the run's table.
     private record Block(RunFile run, long number, MemorySegment content) {}
 
     EntryCache(LongSupplier maxBytes, Tuning tuning) {
@@ -37,7 +37,7 @@ final class EntryCache {
         return blockEntries;
     }
 
-    /// The entries of the run from `number * blockEntries` on.
+    /// Returns the block that starts at entry `number * blockEntries` of the run, reading it on a cache miss.
     MemorySegment block(RunFile run, long number) throws IOException {
         var known = find(run, number);
         if (known != null) return known;
@@ -71,7 +71,7 @@ final class EntryCache {
         return block.content;
     }
 
-    /// Evicts blocks until the rest fit, and returns their bytes.
+    /// Evicts blocks until the cache is within its limit, and returns its size in bytes.
     long trim() {
         for (long max = maxBytes.getAsLong(); bytes > max; evicted = (evicted + 1) % blocks.length) evict(evicted);
         return bytes;

@@ -42,7 +42,7 @@ public final class EntryLayout {
         return source.get(RunFile.INT, index * BYTES + CHECK) != 0;
     }
 
-    /// False if a sealed entry is damaged.
+    /// Returns true if the entry matches its checksum.
     public static boolean isSound(MemorySegment source, long index, long queueOffset) {
         return source.get(RunFile.INT, index * BYTES + CHECK) == check(source, index, queueOffset);
     }

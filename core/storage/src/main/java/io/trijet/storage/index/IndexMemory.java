@@ -29,13 +29,13 @@ public final class IndexMemory {
         return MemoryShare.INDEXES.reservedBytes(heapBytes) / 4 * 3;
     }
 
-    /// For indexes that are opened outside a running node.
+    /// Returns an instance with its own budget, for indexes that are opened outside a running node.
     public static IndexMemory standalone() {
         return new IndexMemory(MemoryBudget.standard());
     }
 
-    /// The most keys that one record may have, here and on a replica with this heap. A run ends between records, so
-    /// they are all in memory for a moment.
+    /// Returns the maximum number of keys per record that both this node and a replica with the given heap size can
+    /// index. A run ends only between records, so all keys of a record must fit in memory.
     public long maxKeysPerRecord(long heapBytes) {
         return Math.min(shareBytes, MemoryShare.INDEXES.reservedBytes(heapBytes)) / 4 / KeyEntries.BYTES;
     }
@@ -50,17 +50,17 @@ public final class IndexMemory {
         private long residentBytes;
         private boolean isActive;
 
-        /// What the index may use for entries that are not on disk, for caches and for merging.
+        /// Returns the memory that the index may use for unwritten entries, caches and merges.
         long allowanceBytes() {
             return (shareBytes - Math.min(allResidentBytes.get(), maxResidentBytes)) / Math.max(1, activeCount.get());
         }
 
-        /// True if a node with this heap could hold what this node does, and so many more bytes.
+        /// Returns true if a node with the given heap size could hold this node's resident memory plus `bytes`.
         boolean hasResidentRoom(long bytes, long heapBytes) {
             return allResidentBytes.get() + bytes <= maxResidentBytes(heapBytes);
         }
 
-        /// Reports what the index holds now; `working` is what counts toward its allowance.
+        /// Updates the index's memory usage. Only `working` counts toward its allowance.
         void set(long resident, long working) {
             if (resident != residentBytes) allResidentBytes.addAndGet(resident - residentBytes);
             residentBytes = resident;

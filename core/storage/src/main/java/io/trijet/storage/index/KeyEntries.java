@@ -16,8 +16,8 @@ import java.lang.foreign.MemorySegment;
 final class KeyEntries {
     static final int BYTES = 32;
 
-    /// An entry has four words, in memory and on disk: hash, position, store time and distance. On disk the distance
-    /// shares its word with the check.
+    /// The number of 64-bit words in an entry, in memory and on disk: hash, position, store time and distance. On
+    /// disk the distance shares its word with the checksum.
     static final int WORDS = 4;
 
     private static final int POSITION = 8;
@@ -62,8 +62,8 @@ final class KeyEntries {
         rows.cutTo(remaining);
     }
 
-    /// Writes the entries `order[from]` to `order[end - 1]` to `out`. They lie all over memory, so they are first
-    /// fetched in a loop of their own, in which the processor waits for many at once.
+    /// Writes the entries `order[from]` to `order[end - 1]` to `out`. They are scattered in memory, so a separate
+    /// loop gathers them first, which lets the processor overlap the cache misses.
     void writeTo(RunWriter out, int[] order, int from, int end) throws IOException {
         var words = new long[(end - from) * WORDS];
         for (int slot = from; slot < end; slot++) rows.copyRow(order[slot], words, (slot - from) * WORDS);
@@ -86,14 +86,14 @@ final class KeyEntries {
         return new KeyIndex.Hit(record, position, source.get(RunFile.LONG, at + MILLIS));
     }
 
-    /// False if an entry is damaged.
+    /// Returns true if the entry in `slot` matches its checksum.
     static boolean isSound(MemorySegment source, long slot) {
         var words = new long[WORDS];
         MemorySegment.copy(source, RunFile.LONG, slot * BYTES, words, 0, WORDS);
         return isSound(words, 0);
     }
 
-    /// The same for an entry that was read as words, and begins at `at`.
+    /// Returns true if the entry that starts at `words[at]` matches its checksum.
     static boolean isSound(long[] words, int at) {
         long last = words[at + 3];
         return (int) last == check(words[at], words[at + 1], words[at + 2], (int) (last >> 32));

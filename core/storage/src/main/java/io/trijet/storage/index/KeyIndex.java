@@ -28,8 +28,8 @@ public final class KeyIndex extends RunIndex {
     /// A possible occurrence of the key: the message at `position` in the record at `record`.
     public record Hit(long record, long position, long storeMillis) {}
 
-    /// What is searched: at most `maxCount` messages with a key of this hash, with a store time in
-    /// `[beginMillis, endMillis]`, in records from `startPosition` on.
+    /// A search for at most `maxCount` messages with a key of this hash, with a store time in `[beginMillis,
+    /// endMillis]`, in records from `startPosition` on.
     public record Query(long hash, int maxCount, long beginMillis, long endMillis, long startPosition) {
         public boolean wants(Hit hit) {
             return hit.storeMillis() >= beginMillis && hit.storeMillis() <= endMillis && hit.record() >= startPosition;
@@ -43,7 +43,7 @@ public final class KeyIndex extends RunIndex {
     private final Meter meter;
     private final ArrayList<KeyRun> runs = new ArrayList<>();
     private final RowBlocks blocks = new RowBlocks(KeyEntries.WORDS, tuning);
-    /// Those that are in no file yet.
+    /// The entries that have not been written to a run yet.
     private final KeyEntries pending = new KeyEntries(blocks);
 
     private int mergeBufferBytes;
@@ -62,8 +62,8 @@ public final class KeyIndex extends RunIndex {
         for (var file : files.runs()) runs.add(new KeyRun(file, tuning));
     }
 
-    /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the
-    /// node must end.
+    /// Opens the index on the disk and drops incomplete runs. `failed` is called once if the disk fails: the node
+    /// must then stop.
     public static KeyIndex open(
             StorageContext context, IndexConfig config, IndexMemory memory, Consumer<IOException> failed)
             throws IOException {
@@ -117,24 +117,24 @@ public final class KeyIndex extends RunIndex {
         pending.dropFirst(next.entries());
     }
 
-    /// At most `maxCount` hits with a store time in `[beginMillis, endMillis]`, youngest first.
+    /// Returns at most `maxCount` hits with a store time in `[beginMillis, endMillis]`, newest first.
     public List<Hit> query(String key, int maxCount, long beginMillis, long endMillis) throws IOException {
         var found = new ArrayList<Hit>();
         query(new Query(hash(key), maxCount, beginMillis, endMillis, 0), found);
         return found;
     }
 
-    /// Sets what is kept although the log no longer has it.
+    /// Sets the key index of the kept messages below the log's start.
     public void continueInto(OlderKeys keys) {
         older = keys;
     }
 
-    /// Searches what is kept besides the log, too, in records from `start` on.
+    /// Starts an incremental search of both the log and the kept messages, limited to records at or above `start`.
     public KeySearch search(String key, int maxCount, long beginMillis, long endMillis, long start) {
         return new KeySearch(this, older, new Query(hash(key), maxCount, beginMillis, endMillis, start));
     }
 
-    /// Adds what the log has. Returns where it begins.
+    /// Adds the hits in the log to `found`, and returns the log's start position.
     long query(Query wanted, List<Hit> found) throws IOException {
         var query = wanted.from(startPosition);
         for (int i = pending.count() - 1; i >= 0 && found.size() < query.maxCount(); i--)
@@ -176,7 +176,7 @@ public final class KeyIndex extends RunIndex {
         startPosition = Math.min(startPosition, position);
     }
 
-    /// Restarts empty at `position`.
+    /// Resets the index to empty at `start`.
     public void resetTo(long start) throws IOException {
         next.giveUp();
         merger.giveUp();
@@ -194,7 +194,7 @@ public final class KeyIndex extends RunIndex {
         return mix(hash);
     }
 
-    /// Distributes the information of each bit over all bits (the finisher of SplitMix64).
+    /// Mixes the bits so that each input bit affects every output bit (the finalizer of SplitMix64).
     static long mix(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;

@@ -9,7 +9,7 @@ import java.util.List;
 /// entries.
 final class KeyRegion {
 
-    /// Buckets, or entries, that are collected in an array and then converted together.
+    /// The number of buckets or entries that are buffered in an array and then encoded together.
     private static final int BATCH = 64;
 
     static final int MIN_PIECE_BYTES = BATCH * KeyEntries.BYTES;
@@ -31,7 +31,7 @@ final class KeyRegion {
         nextBucket();
     }
 
-    /// Regions of `width` buckets each that get `counts` entries.
+    /// Creates one region of `width` buckets for each element of `counts`, which is the region's number of entries.
     static List<KeyRegion> of(int[] counts, int width, RunWriter out, int pieceBytes) throws IOException {
         var regions = new ArrayList<KeyRegion>();
         long entriesAt = KeyRun.entriesAt(counts.length * width);
@@ -45,7 +45,7 @@ final class KeyRegion {
         return regions;
     }
 
-    /// The directory has the first slot of each bucket.
+    /// Starts the next bucket by adding its first slot to the directory.
     void nextBucket() throws IOException {
         if (bucketCount == firstSlots.length) putSlots();
         firstSlots[bucketCount++] = slot;

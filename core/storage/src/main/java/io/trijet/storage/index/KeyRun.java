@@ -39,7 +39,8 @@ final class KeyRun {
         this.maxMillis = table.get(RunFile.LONG, 16);
     }
 
-    /// See `RunFile.Layout`.
+    /// Returns the size of the data that `table` describes, or -1 if the table is invalid. Implements
+    /// `RunFile.Layout`.
     static long dataBytes(MemorySegment table) {
         if (table.byteSize() != TABLE_BYTES) return -1;
         int buckets = table.get(RunFile.INT, 0);
@@ -89,7 +90,7 @@ final class KeyRun {
         return (int) (hash & (buckets - 1));
     }
 
-    /// The slots of a bucket: the first one and the end.
+    /// Returns a bucket's slot range as its first slot and its exclusive end.
     private int[] slots(int bucket) throws IOException {
         var slots = MemorySegment.ofArray(new byte[8]);
         file.read(4L * bucket, slots);
@@ -103,12 +104,12 @@ final class KeyRun {
         return entries;
     }
 
-    /// Offset of an entry in the data.
+    /// Returns the offset of an entry in the data.
     long entryAt(int slot) {
         return entriesAt(buckets) + (long) slot * KeyEntries.BYTES;
     }
 
-    /// Adds hits to `found`, youngest first, until it holds `maxCount`.
+    /// Adds hits to `found`, newest first, until it holds `maxCount`.
     void query(KeyIndex.Query query, List<KeyIndex.Hit> found, Meter meter) {
         if (count == 0 || maxMillis < query.beginMillis() || minMillis > query.endMillis()) return;
         try {

@@ -15,7 +15,7 @@ public final class KeySearch {
     private final OlderKeys older;
     private final KeyIndex.Query query;
     private final List<KeyIndex.Hit> found = new ArrayList<>();
-    /// Everything from here on was looked at.
+    /// The log position at and above which all records have been searched.
     private long lookedFrom = Long.MAX_VALUE;
 
     KeySearch(KeyIndex keys, OlderKeys older, KeyIndex.Query query) {
@@ -24,13 +24,14 @@ public final class KeySearch {
         this.query = query;
     }
 
-    /// Takes the next step. False if it was the last one. After an `ArchivedRecordException` it can be taken again.
+    /// Performs the next step, and returns false when the search is complete. A step that throws
+    /// `ArchivedRecordException` can be retried.
     public boolean goOn() throws IOException {
         lookedFrom = lookedFrom == Long.MAX_VALUE ? keys.query(query, found) : older.find(query, lookedFrom, found);
         return lookedFrom > query.startPosition() && found.size() < query.maxCount();
     }
 
-    /// So far. As for each hit of a `KeyIndex`, the key may be another one.
+    /// Returns the hits found so far. Only hashes are compared, so a hit may belong to a different key.
     public List<KeyIndex.Hit> found() {
         return Collections.unmodifiableList(found);
     }

@@ -13,7 +13,7 @@ final class KeySource {
     private final int[] directory;
     private final long[] words;
 
-    // The buckets of the directory, and the slots of the entries, that were read last.
+    // The ranges of directory buckets and of entry slots that are currently buffered.
     private int firstBucket;
     private int endBucket;
     private int loadedFrom;
@@ -39,7 +39,7 @@ final class KeySource {
         return Math.clamp(directory[bucket - firstBucket], 0, run.count());
     }
 
-    /// Makes an entry available, and returns where it begins in `words`.
+    /// Loads the entry in `slot` if necessary, and returns its index in `words`.
     int load(int slot) throws IOException {
         if (slot < loadedFrom || slot >= loadedUntil) readEntries(slot);
         return (slot - loadedFrom) * KeyEntries.WORDS;
@@ -64,7 +64,7 @@ final class KeySource {
         loadedUntil = slot + count;
     }
 
-    /// A file that cannot be read must not keep the others from being merged.
+    /// Reads from the run. Reports an I/O error as damage to this run, so that the other runs can still be merged.
     private MemorySegment read(long offset, int length) throws DamagedRunException {
         try {
             var target = bytes.asSlice(0, length);

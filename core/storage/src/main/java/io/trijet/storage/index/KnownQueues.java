@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by `ConsumeQueues`.
 final class KnownQueues {
-    /// A `ConsumeQueue`, its key, its entries here and in `QueueRanges`, and its place in `PendingQueues`.
+    /// The estimated heap size of one queue: its `ConsumeQueue`, its key, and its entries in this class,
+    /// `QueueRanges` and `PendingQueues`.
     private static final int QUEUE_BYTES = 200;
 
     private final Map<QueueKey, ConsumeQueue> queues = new LinkedHashMap<>();
-    /// Queues whose first message was admitted and is not indexed yet. They count like known ones.
+    /// Queues whose first message was admitted and is not indexed yet. Their memory is accounted like that of known
+    /// queues.
     private final SortedMap<QueueKey, Boolean> expected = new TreeMap<>();
 
     private final QueueRanges ranges;
@@ -29,7 +31,8 @@ final class KnownQueues {
         this.ranges = ranges;
     }
 
-    /// The queues of a topic share its name, but tables and checkpoints repeat it while they are in memory.
+    /// Estimates a queue's heap size. Includes the topic name: queues share it, but in-memory tables and
+    /// checkpoints repeat it.
     static long heapBytes(QueueKey key) {
         return (long) QUEUE_BYTES + key.topic().length();
     }
@@ -47,7 +50,7 @@ final class KnownQueues {
         return Collections.unmodifiableCollection(queues.values());
     }
 
-    /// Adds an empty queue, in place of a known one with this key.
+    /// Adds an empty queue, replacing any existing queue with this key.
     ConsumeQueue create(QueueKey key, long nextOffset) {
         remove(key);
         var queue = new ConsumeQueue(ranges.withSharedTopic(key), nextNumber++, nextOffset);
@@ -57,7 +60,7 @@ final class KnownQueues {
         return queue;
     }
 
-    /// Stores a value like the end of an empty queue, see `DeletedQueues`.
+    /// Stores a bookkeeping value as the end offset of an empty queue; see `DeletedQueues`.
     void remember(QueueKey key, long value) {
         var known = queues.get(key);
         if (known == null) known = create(key, value);
@@ -85,7 +88,7 @@ final class KnownQueues {
         if (expected.put(key, true) == null) heapBytes += heapBytes(key);
     }
 
-    /// The topic's expected queues will get no message.
+    /// Releases the memory reserved for a deleted topic's expected queues, which will receive no message.
     void topicDeleted(String topic) {
         forget(QueueKey.ofTopic(expected, topic));
     }

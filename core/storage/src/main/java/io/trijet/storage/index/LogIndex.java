@@ -7,32 +7,34 @@ import java.io.IOException;
 ///
 /// Owned by the shard's lane. After a restart it is complete up to `position`.
 public interface LogIndex extends AutoCloseable {
-    /// Everything below is indexed: feed records from here on. 0 if empty.
+    /// Returns the position up to which the log is indexed, where indexing must continue; 0 for an empty index.
     long position();
 
-    /// Everything below is indexed and durable: the log above it is still needed.
+    /// Returns the position up to which the index is durable. The log above it is still needed.
     long durablePosition();
 
-    /// The log must be kept from here on for messages that the index refers to. Asked on the leader only, when
-    /// it decides where the log begins.
+    /// Returns the position from which the log must be retained for messages that the index refers to. Called only
+    /// on the leader, when it chooses the log's start.
     default long oldestReferred() {
         return Long.MAX_VALUE;
     }
 
-    /// Everything below `position` was fed. May write to the disk.
+    /// Called when all records below `position` have been added. May write to the disk.
     void fedTo(long position) throws IOException;
 
-    /// Writes a part of what is only in memory, however little that is: the log is to become shorter. Called every
-    /// second until `durablePosition` is high enough.
+    /// Writes some of the in-memory entries, however few there are, so that old log segments can be deleted. Called
+    /// every second until `durablePosition` is high enough.
     void writeOn() throws IOException;
 
-    /// Frees what exceeds its part of the memory budget, which shrinks as other indexes grow. Called every second.
+    /// Frees memory that exceeds this index's share of the budget, which shrinks as other indexes grow. Called
+    /// every second.
     default void trim() throws IOException {}
 
-    /// Forgets what records at or above `position` said, and perhaps some below: the log was cut there.
+    /// Removes the entries of records at or above `position`, where the log was truncated. May also remove some
+    /// earlier entries.
     void truncateAfter(long position) throws IOException;
 
-    /// Forgets what records below `position` said: the log no longer has them.
+    /// Removes the entries of records below `position`, which were deleted from the log.
     void deleteBelow(long position) throws IOException;
 
     @Override

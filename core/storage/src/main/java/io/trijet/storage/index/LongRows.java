@@ -14,7 +14,7 @@ final class LongRows {
     private final int width;
     private final RowBlocks pool;
     private final ArrayList<long[]> blocks = new ArrayList<>(0);
-    /// The first row's place in the first block.
+    /// The index of the first row within the first block.
     private int begin;
     private int count;
 
@@ -59,7 +59,7 @@ final class LongRows {
         return (at & (pool.blockRows() - 1)) * width;
     }
 
-    /// The block for the next row, with room for it.
+    /// Returns the block for the next row, allocating or growing it if necessary.
     private long[] blockOfNext() {
         int end = begin + count;
         int number = end >> pool.blockBits();

@@ -12,18 +12,19 @@ import java.util.List;
 /// entry is rewritten about three times.
 final class MergeRule {
     static final Tunable FANOUT = new Tunable("MergeRule.FANOUT", 8, 2);
-    /// Largest size of a file: retention deletes only whole ones, and older nodes read a queue's part of a
-    /// file at once.
+    /// The maximum size of a merged file. It is limited because retention deletes only whole files, and older nodes
+    /// read a queue's part of a file at once.
     static final Tunable MAX_BYTES = new Tunable("MergeRule.MAX_BYTES", 1 << 30, 1024);
 
-    /// Fewer files are not worth merging.
+    /// The minimum number of files that are worth merging.
     private static final int FEWEST = 3;
 
     private static final Tunable SMALL_BYTES = new Tunable("MergeRule.SMALL_BYTES", 8 << 20, 128);
 
     private MergeRule() {}
 
-    /// The neighbours to merge next, by their index in `sizes`, oldest first; empty if there are none.
+    /// The adjacent files to merge next, as the indexes `[from, until)` into the oldest-first list of sizes; empty
+    /// if there are none.
     record Range(int from, int until) {
         static final Range NONE = new Range(0, 0);
 
@@ -45,7 +46,7 @@ final class MergeRule {
         return largest(sizes, maxBytes);
     }
 
-    /// The first neighbours that fill a file of the largest size.
+    /// Returns the first range of adjacent files that together fill a file of the maximum size.
     private static Range largest(List<Long> sizes, int maxBytes) {
         int from = 0;
         long bytes = 0;

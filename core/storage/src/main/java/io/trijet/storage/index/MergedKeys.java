@@ -14,10 +14,11 @@ import java.util.List;
 /// all regions are written in parallel. The old runs are read twice: to count the entries of each region, and to write
 /// them.
 final class MergedKeys implements RunFile.Content {
-    /// Entries, or empty buckets, looked at in one piece.
+    /// The number of entries or empty buckets processed in one step.
     private static final Tunable PIECE_ENTRIES = new Tunable("MergedKeys.PIECE_ENTRIES", 512, 1);
 
-    /// Three to read an old run, and two to write a region, of which there are about as many as old runs.
+    /// The number of buffers per source run: three to read it, and two to write a region. There are about as many
+    /// regions as source runs.
     static final int BUFFERS_PER_RUN = 5;
 
     private static final Tunable MAX_BUFFER_BYTES =
@@ -27,21 +28,21 @@ final class MergedKeys implements RunFile.Content {
     private final List<KeySource> sources;
     private final int buckets;
     private final int pieceEntries;
-    /// Buckets of a region: as many as the largest old run has.
+    /// The number of buckets per region, which equals the bucket count of the largest source run.
     private final int width;
     private final long minMillis;
     private final long maxMillis;
     private final int[] counts;
     private List<KeyRegion> regions = List.of();
 
-    // Current state of the walk: bucket of the old runs, old run, and the entries that are left there.
+    // The scan's cursor: the current bucket, the source run, and that run's remaining slots in the bucket.
     private int bucket;
     private int source;
     private int slot;
     private int end;
     private long unread;
 
-    /// The size of each buffer with which a merge of so many runs takes about `totalBytes`.
+    /// Returns the buffer size with which a merge of `runCount` runs uses about `totalBytes`.
     static int bufferBytes(int runCount, long totalBytes, Tuning tuning) {
         return Integer.highestOneBit(Math.clamp(
                 totalBytes / runCount / BUFFERS_PER_RUN, KeyRegion.MIN_PIECE_BYTES, tuning.get(MAX_BUFFER_BYTES)));
@@ -120,13 +121,14 @@ final class MergedKeys implements RunFile.Content {
         }
     }
 
-    /// After the first slot of each bucket comes the end of the last.
+    /// Writes the directory's final element, the end slot of the last bucket.
     private void endDirectory(RunWriter last) throws IOException {
         last.next(4).set(RunFile.INT, 0, count());
         last.end();
     }
 
-    /// The checksum is that of all data in order.
+    /// Reads back the next chunk, because the checksum must cover the data in file order. Returns true if more
+    /// remains.
     private boolean readBack(RunWriter out) throws IOException {
         int bytes = (int) Math.min(unread, RunWriter.PIECE_BYTES);
         out.readBack(bytes);

@@ -25,7 +25,8 @@ final class MergedQueues implements RunFile.Content {
     private final TablePages newest;
     private final TableWriter table;
     private final int pieceEntries;
-    /// The lines of the newest run that were read, from the pages before `nextPage`, and are not copied yet.
+    /// The table lines of the newest run that were read from the pages before `nextPage` and have not been copied
+    /// yet.
     private final ArrayDeque<QueueTable.Line> left = new ArrayDeque<>();
 
     private int nextPage;
@@ -52,7 +53,7 @@ final class MergedQueues implements RunFile.Content {
         return table.endPage();
     }
 
-    /// Complete once the run is.
+    /// Returns the page index of the new table, which is complete once the run is written.
     TablePages pages() {
         return table.pages();
     }
@@ -82,12 +83,12 @@ final class MergedQueues implements RunFile.Content {
         private final CRC32C extentSum = new CRC32C();
         private long next;
 
-        /// `youngest`: the queue's line in the youngest run.
+        /// Prepares to copy a queue, given its table line in the newest run.
         Copy(QueueTable.Line youngest) throws DamagedRunException {
             key = youngest.key();
             var queue = queues.get(key);
             for (var run : old) if (queue != null && queue.spans(run)) extents.add(runs.extent(queue, run));
-            // If the queue was forgotten meanwhile or has no messages, its end.
+            // A queue that was dropped meanwhile, or has no messages, is listed with only its end offset.
             firstOffset = extents.isEmpty()
                     ? youngest.firstOffset() + youngest.count()
                     : extents.getFirst().firstOffset();
@@ -98,7 +99,7 @@ final class MergedQueues implements RunFile.Content {
             return new QueueTable.Line(key, firstOffset, entries, (int) (next - firstOffset), (int) sum.getValue());
         }
 
-        /// False once all are copied.
+        /// Copies the next batch of entries. Returns false once all are copied.
         boolean write(RunWriter out) throws IOException {
             var extent = extents.peek();
             if (extent == null) return false;

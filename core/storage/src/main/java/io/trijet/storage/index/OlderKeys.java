@@ -8,11 +8,11 @@ import java.util.List;
 ///
 /// Owned by the shard's lane.
 public interface OlderKeys {
-    /// For a log of which nothing is kept beyond its start.
+    /// The implementation for a log without kept messages.
     OlderKeys NONE = (_, _, _) -> 0;
 
-    /// Looks at a part of what is kept of records below `below`, the youngest. Adds what is wanted, the youngest
-    /// first. Returns from where on all was looked at; 0 if there is nothing more. If a message is in the archive
-    /// (`ArchivedRecordException`) or damaged, nothing was added.
+    /// Searches the newest batch of kept records before the position `below`, and adds the hits to `found`, newest
+    /// first. Returns the lowest position searched, or 0 if no records remain. Throws without adding hits if a
+    /// message is archived (`ArchivedRecordException`) or corrupt.
     long find(KeyIndex.Query query, long below, List<KeyIndex.Hit> found) throws CorruptRecordException;
 }

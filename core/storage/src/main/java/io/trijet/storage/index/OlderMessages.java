@@ -7,10 +7,10 @@ import java.util.List;
 ///
 /// Owned by the shard's lane.
 public interface OlderMessages {
-    /// The first offset of a queue of which nothing is kept.
+    /// The result of `firstOffset` for a queue without kept messages.
     long NOTHING = Long.MAX_VALUE;
 
-    /// For queues that begin where the log does.
+    /// The implementation for a log without kept messages.
     OlderMessages NONE = new OlderMessages() {
         @Override
         public boolean isEmpty() {
@@ -30,9 +30,10 @@ public interface OlderMessages {
 
     boolean isEmpty();
 
-    /// The first offset whose record lies at or above `start`; `NOTHING` if there is none.
+    /// Returns the first offset whose record lies at or above `start`; `NOTHING` if there is none.
     long firstOffset(QueueKey queue, long start);
 
-    /// At most `maxCount` entries from this offset on. Fewer, if what is kept ends before, or is damaged there.
+    /// Returns up to `maxCount` entries starting at `queueOffset`. Stops at the end of the kept messages or at a
+    /// corrupt entry.
     List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount);
 }

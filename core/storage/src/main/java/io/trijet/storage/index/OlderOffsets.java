@@ -23,7 +23,7 @@ final class OlderOffsets {
         messages = source;
     }
 
-    /// The topic begins elsewhere.
+    /// Recomputes the first kept offset of each queue of a topic whose start may have moved.
     void lookAgain(String topic) {
         lookAgain(queues.queuesOf(topic));
     }

@@ -7,16 +7,17 @@ import java.lang.foreign.MemorySegment;
 /// Writes the key index entries that are in memory now as a new run: a counting sort in two passes. More may be added
 /// to `from` meanwhile.
 final class PendingKeys implements RunFile.Content {
-    /// The heap that sorting takes for each entry.
+    /// The heap bytes per entry that sorting needs.
     static final int SORT_BYTES = 5;
 
     private final KeyEntries from;
     private final int step;
     private final int count;
     private final int buckets;
-    /// Number of entries per bucket, then the first slot of each, then the next free one.
+    /// One value per bucket, depending on the phase of the sort: its entry count, then its first slot, then its
+    /// next free slot.
     private final int[] slots;
-    /// The entries in the order of their buckets.
+    /// The indexes of the entries, sorted by bucket.
     private final int[] order;
 
     private int counted;
@@ -24,7 +25,7 @@ final class PendingKeys implements RunFile.Content {
     private int ordered;
     private int written;
 
-    /// `step`: entries looked at, or slots written, in one piece.
+    /// Creates the content of a run. Each call of `write` processes up to `step` entries or directory slots.
     PendingKeys(KeyEntries from, int step) {
         this.from = from;
         this.step = step;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Its entries stay in memory until the run is complete, so abandoning it loses only the work done. Owned by the
 /// shard's lane.
 final class PendingRun {
-    /// Entries that are looked at for each new one: so the run is whole before there are enough for the next.
+    /// The number of entries processed for each newly added one, so that a run completes before the next is due.
     private static final int PACE = 8;
 
     private final RunIndex index;
@@ -26,7 +26,7 @@ final class PendingRun {
         return draft != null;
     }
 
-    /// Number of entries that the run has, the first of those in memory.
+    /// Returns the number of entries in the run, which are the oldest of those in memory.
     int entries() {
         return entries;
     }
@@ -38,7 +38,8 @@ final class PendingRun {
         gathered = count;
     }
 
-    /// Writes on, now that `count` entries are in memory. True if the run has become whole.
+    /// Continues writing, in proportion to the growth of `count`, the number of entries in memory. Returns true if
+    /// this completed the run.
     boolean advance(int count) throws IOException {
         var begun = draft;
         if (begun == null) return false;
@@ -49,12 +50,13 @@ final class PendingRun {
         return isWritten;
     }
 
-    /// Ends it, whole or given up: its entries are about to change.
+    /// Completes the run, or aborts it if the disk is too full. Called before its entries change.
     void settle() throws IOException {
         if (draft != null && write(draft, Integer.MAX_VALUE)) finish();
     }
 
-    /// True once all pieces are written. Gives the run up if the disk is too full: the log needs the remaining space.
+    /// Writes up to `steps` chunks, and returns true once all are written. Aborts the run if the disk is too full,
+    /// because the log needs the remaining space.
     private boolean write(RunDraft begun, int steps) throws IOException {
         boolean hasMore = true;
         try {
@@ -67,7 +69,7 @@ final class PendingRun {
         return false;
     }
 
-    /// Writes the rest at once.
+    /// Writes the rest of the run at once and adds it to the index.
     void finish() throws IOException {
         var begun = draft;
         if (begun == null) return;
@@ -75,14 +77,14 @@ final class PendingRun {
         index.written(index.files.add(begun));
     }
 
-    /// What it covers is being changed.
+    /// Aborts the run and deletes its file, for example because its range of the log is truncated.
     void giveUp() throws IOException {
         var begun = draft;
         draft = null;
         if (begun != null) begun.giveUp();
     }
 
-    /// The files are being closed: the next start deletes what is unfinished.
+    /// Closes the unfinished file, which the next startup deletes.
     void close() throws IOException {
         if (draft != null) draft.close();
         draft = null;

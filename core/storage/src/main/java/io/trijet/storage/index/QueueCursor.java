@@ -9,8 +9,8 @@ import java.util.List;
 /// Reads the entries of one queue in order, up to a position of the log. Cursors are ordered by the position of their
 /// next message, so the smallest of several is the next to read in log order.
 public final class QueueCursor implements Comparable<QueueCursor> {
-    /// Entries that are read together: one at first, because there may be thousands of cursors to begin with, and
-    /// then ever more.
+    /// The maximum number of entries read ahead. Read-ahead starts at one and grows, because thousands of cursors
+    /// may be created at once.
     private static final Tunable MAX_AHEAD = new Tunable("QueueCursor.MAX_AHEAD", 64, 1);
 
     private final ConsumeQueues queues;
@@ -21,7 +21,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
     private List<QueueEntry> read = List.of();
     private int at;
 
-    /// From this offset on, up to the last message whose record lies below `to`.
+    /// Creates a cursor from `offset` to the last message whose record is below the position `to`.
     public QueueCursor(ConsumeQueues queues, QueueKey queue, long offset, long to) throws IOException {
         this.queues = queues;
         this.queue = queue;
@@ -32,7 +32,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
 
     private void readOn() throws IOException {
         at = 0;
-        // What became too old meanwhile is left out.
+        // Skip messages that have expired in the meantime.
         offset = Math.max(offset, queues.minOffset(queue));
         read = queues.get(queue, offset, ahead);
         ahead = Math.min(queues.tuning.get(MAX_AHEAD), 4 * ahead);
@@ -48,7 +48,7 @@ public final class QueueCursor implements Comparable<QueueCursor> {
         return queue;
     }
 
-    /// Of the next message.
+    /// Returns the queue offset of the next message.
     public long offset() {
         return offset;
     }

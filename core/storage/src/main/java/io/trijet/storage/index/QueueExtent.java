@@ -33,7 +33,7 @@ final class QueueExtent {
         return line.count();
     }
 
-    /// One past the last offset.
+    /// Returns the offset after the extent's last entry.
     long end() {
         return line.firstOffset() + line.count();
     }
@@ -57,7 +57,7 @@ final class QueueExtent {
         }
     }
 
-    /// The first offset whose record lies at or above `position`; the extent's end if there is none.
+    /// Returns the first offset whose record lies at or above `position`; the extent's end if there is none.
     long firstAtOrAbove(long position) throws DamagedRunException {
         if (run.from() >= position) return firstOffset();
         if (run.to() <= position) return end();
@@ -80,13 +80,13 @@ final class QueueExtent {
         }
     }
 
-    /// Adds a checksum to the entry at `index` in `entries`, unless it has one.
+    /// Adds a checksum to the entry at `index` in `entries`, or verifies its existing checksum.
     void seal(MemorySegment entries, long index, long queueOffset) throws DamagedRunException {
         if (!EntryLayout.isSealed(entries, index)) EntryLayout.seal(entries, index, queueOffset);
         else if (!EntryLayout.isSound(entries, index, queueOffset)) throw damaged("changed");
     }
 
-    /// Compares all entries with their checksum, once.
+    /// Verifies all entries against the extent's checksum, on the first call only.
     private void check() throws DamagedRunException {
         if (checked) return;
         var crc = new CRC32C();
@@ -100,7 +100,7 @@ final class QueueExtent {
         checked = true;
     }
 
-    /// Compares `checksum`, that of all entries as read, with the stored one.
+    /// Throws if `checksum`, computed over all entries, differs from the stored checksum.
     void checkSum(int checksum) throws DamagedRunException {
         if (checksum != line.checksum()) throw damaged("changed");
     }

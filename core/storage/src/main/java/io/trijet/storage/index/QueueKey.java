@@ -5,7 +5,7 @@ import java.util.SortedMap;
 
 /// Identifies one queue of one topic.
 public record QueueKey(String topic, int queueId) implements Comparable<QueueKey> {
-    /// The part of the map that is about this topic.
+    /// Returns the submap of the topic's queues.
     public static <V> SortedMap<QueueKey, V> ofTopic(SortedMap<QueueKey, V> all, String topic) {
         return all.subMap(new QueueKey(topic, Integer.MIN_VALUE), new QueueKey(topic + '\0', Integer.MIN_VALUE));
     }
@@ -16,8 +16,8 @@ public record QueueKey(String topic, int queueId) implements Comparable<QueueKey
         return byTopic != 0 ? byTopic : Integer.compare(queueId, other.queueId);
     }
 
-    /// Written out, like `hashCode`: the generated methods are so large that the JIT compiler stops inlining in
-    /// their callers, which run for every message.
+    /// Compares topic and queue id. This and `hashCode` are explicit because the generated methods are so large
+    /// that the JIT compiler stops inlining in their callers, which run for every message.
     @Override
     public boolean equals(Object other) {
         return other instanceof QueueKey key && queueId == key.queueId && topic.equals(key.topic);

@@ -25,19 +25,19 @@ final class QueueRanges {
         known = known.with(queue.key(), queue.range());
     }
 
-    /// An equal key that shares its topic's name with the known queues of that topic.
+    /// Returns an equal key that shares its topic string with the topic's known queues.
     QueueKey withSharedTopic(QueueKey key) {
         var others = QueueKey.ofTopic(known, key.topic());
         return others.isEmpty() ? key : new QueueKey(others.firstKey().topic(), key.queueId());
     }
 
-    /// The queue is no longer known.
+    /// Removes the range of a queue that was dropped.
     void removed(ConsumeQueue queue) {
         queue.setNoted(false);
         known = known.without(queue.key());
     }
 
-    /// Restarts with these queues: all may have changed, and others may be gone.
+    /// Rebuilds the map from scratch with exactly the given queues.
     void restart(Collection<ConsumeQueue> queues) {
         for (var queue : changed) queue.setNoted(false);
         changed.clear();
@@ -48,7 +48,7 @@ final class QueueRanges {
 
     SortedMap<QueueKey, QueueRange> asOfNow() {
         for (var queue : changed) {
-            // It was removed since.
+            // Skip a queue that was removed after it changed.
             if (!queue.isNoted()) continue;
             queue.setNoted(false);
             known = known.with(queue.key(), queue.range());

@@ -38,8 +38,8 @@ final class QueueRuns {
         recent = new Recent[tuning.get(RECENT_EXTENTS)];
     }
 
-    /// Fills the empty `queues` from the runs. The newest run lists all that are known. A queue that the previous run
-    /// does not list is a new one, even if older runs have one of the same name: that one was forgotten.
+    /// Fills the empty `queues` from the runs. The newest run lists all known queues. A queue that the previous run
+    /// does not list is a new one, even if older runs have one of the same name: that queue was dropped.
     void load(KnownQueues queues) throws IOException {
         if (files.runs().isEmpty()) return;
         for (var page : pagesOf(files.runs().getLast()))
@@ -48,7 +48,7 @@ final class QueueRuns {
         for (var run : files.runs()) listed = load(run, queues, listed);
     }
 
-    /// Returns the numbers of the queues that the run lists.
+    /// Loads one run's table, and returns the numbers of the queues that it lists.
     private BitSet load(RunFile run, KnownQueues queues, BitSet listedBefore) throws IOException {
         var listed = new BitSet();
         var pages = new TablePages();
@@ -99,7 +99,7 @@ final class QueueRuns {
         return Objects.requireNonNull(tables.get(run));
     }
 
-    /// The first run that ends above `position`, which must exist.
+    /// Returns the first run that ends above `position`, which must exist.
     RunFile at(long position) {
         return files.runs().get(indexAt(position));
     }
@@ -108,7 +108,7 @@ final class QueueRuns {
         return Bisection.first(files.runs(), run -> run.to() > position);
     }
 
-    /// The queue's entries in a run that lists it, which may be none.
+    /// Returns the queue's extent, possibly empty, in a run that lists the queue.
     QueueExtent extent(ConsumeQueue queue, RunFile run) throws DamagedRunException {
         var pages = table(run);
         for (int page = pages.next(queue.number(), 0);
@@ -120,7 +120,8 @@ final class QueueRuns {
         throw run.damagedTable("it lacks the queue " + queue.key());
     }
 
-    /// The extent with this offset, which is in the runs that cover the log from `from` to `to`.
+    /// Returns the extent that contains `queueOffset`. It must be in one of the runs that cover the log range
+    /// `[from, to)`.
     QueueExtent extentWith(ConsumeQueue queue, long queueOffset, long from, long to) throws DamagedRunException {
         int slot = Math.floorMod(queue.number(), recent.length);
         var known = recent[slot];
@@ -133,7 +134,7 @@ final class QueueRuns {
         return found;
     }
 
-    /// A binary search that tries the newest run first, because most consumers are close to the end.
+    /// Finds the extent by binary search. Tries the newest run first, because most consumers are close to the end.
     private QueueExtent search(ConsumeQueue queue, long queueOffset, int oldest, int newest)
             throws DamagedRunException {
         int low = oldest;

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class QueueTable {
     private static final int FIXED_BYTES = 2 + 4 + 8 + 4 + 4 + 4;
 
-    /// One queue's line.
+    /// The table row of one queue.
     public record Line(QueueKey key, long firstOffset, long firstEntry, int count, int checksum) {}
 
     private QueueTable() {}
 
-    /// Size of a queue's line.
+    /// Returns the encoded size of a queue's line.
     static int bytes(QueueKey queue) {
         return FIXED_BYTES + queue.topic().getBytes(StandardCharsets.UTF_8).length;
     }
@@ -47,7 +47,8 @@ public final class QueueTable {
         return MemorySegment.ofArray(out.array());
     }
 
-    /// See `RunFile.Layout`: the entries are contiguous, in the order of the lines.
+    /// Returns the size of the entries that `table` describes, or -1 if it is invalid. The entries must be
+    /// contiguous and in the order of the lines. Implements `RunFile.Layout`.
     public static long dataBytes(MemorySegment table) {
         var in = table.asByteBuffer();
         long entries = 0;
@@ -78,7 +79,7 @@ public final class QueueTable {
         return lines;
     }
 
-    /// The first `lineCount` lines of a checked table, or all if it has fewer.
+    /// Returns the first `lineCount` lines of a checked table, or all if it has fewer.
     static MemorySegment head(MemorySegment table, int lineCount) {
         var in = table.asByteBuffer();
         int at = 0;
@@ -86,7 +87,7 @@ public final class QueueTable {
         return table.asSlice(0, at);
     }
 
-    /// The queue's line among checked ones, without decoding the others; null if it has none.
+    /// Finds the queue's line among validated `lines` without decoding the others. Returns null if it is absent.
     static @Nullable Line find(MemorySegment lines, QueueKey queue) {
         var topic = ByteBuffer.wrap(queue.topic().getBytes(StandardCharsets.UTF_8));
         var in = lines.asByteBuffer();

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 ///
 /// Owned by the shard's lane.
 final class RowBlocks {
-    /// A block's header, and the objects of a queue that exist only while it has a block.
+    /// The heap overhead per block: the array header, and the objects that a queue holds only while it has a block.
     private static final int OVERHEAD_BYTES = 96;
 
     /// The binary logarithm of the rows in a block of full size.
@@ -20,7 +20,7 @@ final class RowBlocks {
     private final int blockBits;
     private long usedBytes;
 
-    /// `width`: the longs in a row.
+    /// Creates a pool for rows of `width` longs.
     RowBlocks(int width, Tuning tuning) {
         blockBits = tuning.get(BLOCK_BITS);
         this.width = width;

@@ -16,7 +16,7 @@ final class RunDraft {
     private final DiskFile file;
     private final RunWriter out;
 
-    /// `name`: the file's temporary name. An existing file of this name is left from a failed attempt.
+    /// Creates the file under the temporary `name`, replacing any file left by a failed attempt.
     RunDraft(Disk disk, String name, int magic, RunFile.Span span, RunFile.Content content) throws IOException {
         this.disk = disk;
         this.name = name;
@@ -29,18 +29,18 @@ final class RunDraft {
         out = new RunWriter(file, before);
     }
 
-    /// Writes until the clock reaches `untilNanos`; false once all is written.
+    /// Writes until the clock reaches `untilNanos`. Returns false once all data is written.
     boolean write(Clock clock, long untilNanos) throws IOException {
         while (clock.nanos() < untilNanos) if (!writePiece()) return false;
         return true;
     }
 
-    /// False once all is written.
+    /// Writes the next chunk. Returns false once all data is written.
     boolean writePiece() throws IOException {
         return content.write(out);
     }
 
-    /// Writes the rest and returns a whole run that is not durable yet.
+    /// Writes the remaining data and returns the complete run, which is not durable yet.
     RunFile end() throws IOException {
         boolean hasMore = true;
         while (hasMore) hasMore = content.write(out);
@@ -51,7 +51,7 @@ final class RunDraft {
         return new RunFile(span, file, tableBytes, false);
     }
 
-    /// The unfinished file stays.
+    /// Closes the unfinished file without deleting it.
     void close() throws IOException {
         file.close();
     }

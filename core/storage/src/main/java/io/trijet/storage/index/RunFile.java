@@ -38,7 +38,7 @@ final class RunFile {
 
     /// Table format of one kind of index.
     interface Layout {
-        /// Size of the data that belongs to this table; negative if it is no valid table.
+        /// Returns the size of the data that `table` describes, or a negative value if the table is invalid.
         long dataBytes(MemorySegment table);
     }
 
@@ -46,14 +46,15 @@ final class RunFile {
     interface Content {
         int tableBytes();
 
-        /// Writes the next piece of the data to `out`; false once there is no more.
+        /// Writes the next chunk of data to `out`. Returns false once all data is written.
         boolean write(RunWriter out) throws IOException;
 
-        /// The table for the data that was written, without what `write` passed to `RunWriter.putTable`. Called once.
+        /// Returns the table for the written data, except for the parts that `write` already passed to
+        /// `RunWriter.putTable`. Called once.
         MemorySegment table();
     }
 
-    /// The header's fields.
+    /// A run's sequence number and range of the log, as stored in its header.
     record Span(long sequence, long from, long to) {}
 
     private final Span span;
@@ -83,8 +84,8 @@ final class RunFile {
         return header;
     }
 
-    /// Replaces this file by one without data that ends where it begins, durable on return. When the index is
-    /// opened, the files after it are dropped.
+    /// Durably replaces this file with a run that has no data and an empty range. All later files are then dropped
+    /// when the index is next opened.
     void emptyOnDisk(Disk disk, int magic, MemorySegment emptyTable) throws IOException {
         var empty = new Span(span.sequence(), span.from(), span.from());
         var whole = MemorySegment.ofArray(new byte[Math.toIntExact(HEADER_BYTES + emptyTable.byteSize())]);
@@ -94,10 +95,10 @@ final class RunFile {
         disk.replace(name(), whole);
     }
 
-    /// Opens an existing file; empty if it is incomplete, unreadable, or has another size than its table says.
+    /// Opens an existing file. Returns empty if it is incomplete, unreadable, or its size does not match its table.
     ///
-    /// Unless it `isFsynced`, it is read in full, rewritten and fsynced: after a process crash the page cache may
-    /// show bytes that are not on disk, and after a failed fsync it treats them as clean.
+    /// Unless `isFsynced` is true, the file is read in full, rewritten and fsynced: after a process crash the page
+    /// cache may show bytes that are not on disk, and after a failed fsync it treats them as clean.
     static Optional<RunFile> open(Disk disk, int magic, Layout layout, String name, boolean isFsynced)
             throws IOException {
         var file = disk.open(name);
@@ -105,7 +106,7 @@ final class RunFile {
             var found = read(file, magic, layout, name);
             if (found.isPresent() && (isFsynced || found.get().writeAgain())) return found;
         } catch (IOException _) {
-            // Unreadable counts as damaged: it is rebuilt from the log.
+            // An unreadable file counts as corrupt and is rebuilt from the log.
         }
         file.close();
         return Optional.empty();
@@ -124,7 +125,7 @@ final class RunFile {
         return layout.dataBytes(run.table()) == run.dataBytes ? Optional.of(run) : Optional.empty();
     }
 
-    /// False if the data is damaged.
+    /// Rewrites and fsyncs the whole file. Returns false if the data does not match its checksum.
     private boolean writeAgain() throws IOException {
         var crc = new CRC32C();
         long dataStart = (long) HEADER_BYTES + tableBytes;
@@ -144,7 +145,7 @@ final class RunFile {
         return (int) crc.getValue() == stored.get(INT, 0);
     }
 
-    /// The table, checked. It is not kept in memory.
+    /// Reads and verifies the table, which is not cached.
     MemorySegment table() throws DamagedRunException {
         var stored = MemorySegment.ofArray(new byte[4]);
         try {
@@ -155,7 +156,7 @@ final class RunFile {
         return table(0, tableBytes, stored.get(INT, 0));
     }
 
-    /// A part of the table that must have this checksum.
+    /// Reads a part of the table and verifies it against `expectedChecksum`.
     MemorySegment table(int offset, int bytes, int expectedChecksum) throws DamagedRunException {
         var part = MemorySegment.ofArray(new byte[bytes]);
         try {
@@ -183,7 +184,7 @@ final class RunFile {
         return dataBytes;
     }
 
-    /// Size of the file on disk.
+    /// Returns the size of the file on disk.
     long fileBytes() {
         return HEADER_BYTES + tableBytes + dataBytes;
     }

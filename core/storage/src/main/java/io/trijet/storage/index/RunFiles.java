@@ -97,7 +97,7 @@ final class RunFiles implements AutoCloseable {
         return runs.isEmpty() || runs.getLast().to() == run.from();
     }
 
-    /// True if a merged file covers this one.
+    /// Returns true if an earlier, merged file already covers the range of `run`.
     private boolean isCovered(RunFile run) {
         return !runs.isEmpty()
                 && run.from() < runs.getLast().to()
@@ -113,12 +113,12 @@ final class RunFiles implements AutoCloseable {
         return runs;
     }
 
-    /// Everything below is in the files.
+    /// Returns the log position up to which the runs cover the log.
     long position() {
         return runs.isEmpty() ? 0 : runs.getLast().to();
     }
 
-    /// Everything below is in durable files.
+    /// Returns the log position up to which all runs are durable.
     long durablePosition() {
         long position = 0;
         for (var run : runs) {
@@ -128,13 +128,14 @@ final class RunFiles implements AutoCloseable {
         return position;
     }
 
-    /// False while the disk is too full for a file of this size: the log has the same information, and needs
-    /// the remaining space.
+    /// Returns false while the disk is too full for a file of this size: the log has the same information, and
+    /// needs the remaining space.
     boolean hasRoom(long bytes) throws IOException {
         return disk.usableBytes() >= bytes + LEFT_FOR_THE_LOG_BYTES;
     }
 
-    /// Begins a run for the log from `position` to `to`. It counts once it was added; only one at a time.
+    /// Starts a run for the log from `position` to `to`, which `add` makes part of the index. Only one may be in
+    /// progress.
     RunDraft begin(long to, RunFile.Content content) throws IOException {
         return begin(position(), to, content);
     }
@@ -157,7 +158,7 @@ final class RunFiles implements AutoCloseable {
         return run;
     }
 
-    /// Wraps an fsync whose result no longer matters once the run is deleted.
+    /// Returns an fsync callback that ignores the result if the run was deleted in the meantime.
     private Fsynced settling(RunFile run, Fsynced.Next next) {
         return Fsynced.then(
                 () -> {
@@ -179,13 +180,13 @@ final class RunFiles implements AutoCloseable {
         run.durable();
     }
 
-    /// Begins a run that replaces these consecutive ones, up to the position `to`.
+    /// Starts a run that will replace the consecutive runs `old`, up to the position `to`.
     RunDraft draft(List<RunFile> old, long to, RunFile.Content content) throws IOException {
         var first = old.getFirst();
         return new RunDraft(disk, DRAFT, magic, new RunFile.Span(first.sequence(), first.from(), to), content);
     }
 
-    /// Replaces these runs by the merged one, which is durable, and closes them.
+    /// Replaces the `old` runs with the merged `run`, which must be fsynced, and closes them.
     void replace(List<RunFile> old, RunFile run) throws IOException {
         disk.rename(DRAFT, run.name());
         run.durable();
@@ -214,7 +215,8 @@ final class RunFiles implements AutoCloseable {
         for (var name : names) if (replaced.remove(name)) disk.delete(name);
     }
 
-    /// Called before files are deleted at either end: no remainder of a replaced file may pass for the oldest.
+    /// Durably deletes the files that a merge replaced. Called before runs are deleted at either end, so that a
+    /// leftover file cannot be mistaken for the oldest run.
     private void settleNow() throws IOException {
         if (replaced.isEmpty()) return;
         disk.fsyncNames();
@@ -226,8 +228,8 @@ final class RunFiles implements AutoCloseable {
         return runs.size() > 1 && runs.get(1).isDurable() && runs.get(1).to() <= position;
     }
 
-    /// Deletes the files whose records all lie below `position`, except for the last of them, which has the
-    /// state before the next one.
+    /// Deletes the files whose records all lie below `position`, except for the last of them, which holds the state
+    /// at the start of the next file.
     void deleteBelow(long position) throws IOException {
         boolean changed = false;
         while (wouldDeleteBelow(position)) {
@@ -238,12 +240,12 @@ final class RunFiles implements AutoCloseable {
         if (changed) disk.fsyncNames();
     }
 
-    /// Makes the next start drop this run and every younger one.
+    /// Makes the next startup drop this run and all newer runs.
     void discard(RunFile run, MemorySegment emptyTable) throws IOException {
         run.emptyOnDisk(disk, magic, emptyTable);
     }
 
-    /// Deletes the youngest file. A crash before the next `fsyncNames` may bring it back.
+    /// Deletes the newest file. A crash before the next `fsyncNames` may bring it back.
     void dropLast() throws IOException {
         settleNow();
         var run = runs.removeLast();
@@ -251,7 +253,7 @@ final class RunFiles implements AutoCloseable {
         run.close();
     }
 
-    /// Replaces the youngest file by one that ends at `to`, durable on return.
+    /// Replaces the newest file by one that ends at `to`, durable on return.
     RunFile shortenLast(long to, RunFile.Content content) throws IOException {
         settleNow();
         var old = List.of(runs.getLast());

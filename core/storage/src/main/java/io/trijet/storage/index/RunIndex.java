@@ -26,7 +26,7 @@ abstract class RunIndex implements LogIndex {
     long position;
     private boolean isClosed;
 
-    /// `entryBytes`: size of an entry on the disk. `failed` is called once if the disk fails.
+    /// Creates an index whose entries take `entryBytes` each on disk. `failed` is called once if the disk fails.
     RunIndex(
             StorageContext context,
             RunFiles files,
@@ -44,25 +44,25 @@ abstract class RunIndex implements LogIndex {
         position = files.position();
     }
 
-    /// Number of entries that are in no file yet.
+    /// Returns the number of entries that have not been written to a run yet.
     abstract int unstoredCount();
 
-    /// The heap that these entries take.
+    /// Returns the heap size of the entries that have not been written to a run yet.
     abstract long unstoredBytes();
 
-    /// Shrinks caches to the allowance, and reports to `memory` what the index holds.
+    /// Shrinks the caches to the allowance, and reports the index's usage to `memory`.
     abstract void account();
 
-    /// Begins the next run, of all that is in memory.
+    /// Starts writing all in-memory entries as the next run.
     abstract void begin() throws IOException;
 
-    /// The next run is whole: its entries need not stay in memory.
+    /// Called when the next run is complete, so that its entries can be removed from memory.
     abstract void written(RunFile run) throws IOException;
 
-    /// The content of one run that replaces these.
+    /// Returns the content of a run that merges the `old` runs.
     abstract RunFile.Content merged(List<RunFile> old) throws IOException;
 
-    /// The last result of `merged` is durable and is now `run`.
+    /// Called when `run`, written from the last result of `merged`, is durable and has replaced the `old` runs.
     abstract void replaced(List<RunFile> old, RunFile run) throws IOException;
 
     @Override
@@ -96,17 +96,18 @@ abstract class RunIndex implements LogIndex {
         account();
     }
 
-    /// Beyond this a run is written at once instead of in steps. The rest of the allowance is for caches and merges.
+    /// Returns the heap size of unwritten entries above which a run is written at once instead of in steps. The
+    /// rest of the allowance is for caches and merges.
     final long maxUnstoredBytes() {
         return memory.allowanceBytes() / 5 * 4;
     }
 
-    /// True if so many entries of a run that is being cut can go back to memory.
+    /// Returns true if `count` entries of a run that is being truncated can be loaded back into memory.
     final boolean fitsInMemory(long count) {
         return count <= 2L * config.pendingEntries() && count * entryBytes <= maxUnstoredBytes() / 2;
     }
 
-    /// The buffers of the runs that are being written.
+    /// Returns the total buffer size of the runs that are being written.
     final long writerBytes() {
         return (next.isBegun() ? RunWriter.PIECE_BYTES : 0L) + (merger.sourceCount() > 0 ? RunWriter.PIECE_BYTES : 0L);
     }
@@ -118,7 +119,7 @@ abstract class RunIndex implements LogIndex {
         if (next.advance(unstoredCount())) merger.look();
     }
 
-    /// True once enough has gathered for a run, and the disk has room for it.
+    /// Returns true if enough entries or log bytes have accumulated for a run, and the disk has room for it.
     final boolean isRunDue() throws IOException {
         int count = unstoredCount();
         boolean isEnough = count >= config.pendingEntries() || position - files.position() >= config.pendingLogBytes();
@@ -127,7 +128,7 @@ abstract class RunIndex implements LogIndex {
         return (isEnough || isTight) && files.hasRoom((long) count * entryBytes);
     }
 
-    /// Writes everything that is only in memory, so that after a graceful stop nothing must be indexed again.
+    /// Writes all in-memory entries, so that nothing needs reindexing after a clean shutdown.
     public void flush() throws IOException {
         next.finish();
         if (position == files.position()) return;

@@ -26,7 +26,7 @@ final class RunMerger {
     private static final Logger LOG = LoggerFactory.getLogger(RunMerger.class);
     private static final long STEP_NANOS = 500_000;
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-    /// With so many newer files waiting, a merge pauses only as long as it works.
+    /// The backlog of newer files above which a merge shortens its pauses to the length of a step.
     private static final Tunable BACKLOG_RUNS =
             new Tunable("RunMerger.BACKLOG_RUNS", 8 * MergeRule.FANOUT.standard(), 1);
 
@@ -70,7 +70,7 @@ final class RunMerger {
         void run() throws IOException;
     }
 
-    /// A failed merge is tried again after the next file was written.
+    /// Runs `work`, and aborts the merge if it fails. The merge is retried after the next file is written.
     private void orLater(Work work) {
         try {
             work.run();
@@ -86,7 +86,8 @@ final class RunMerger {
         }
     }
 
-    /// The files from the oldest on, or from the last damaged one, up to those that may still wait for their fsync.
+    /// Returns the files that may be merged: those after the last damaged file, except for the newest ones, whose
+    /// fsync may still be in flight.
     private List<RunFile> settled() {
         var found = new ArrayList<RunFile>();
         var all = files.runs();
@@ -98,7 +99,7 @@ final class RunMerger {
         return found;
     }
 
-    /// The number of runs that are being merged.
+    /// Returns the number of runs that are being merged.
     int sourceCount() {
         return draft == null ? 0 : old.size();
     }
@@ -135,7 +136,7 @@ final class RunMerger {
         look();
     }
 
-    /// The files are being changed in another way: discards the merge.
+    /// Aborts the current merge and deletes its file. Called before the runs are modified in any other way.
     void giveUp() {
         var begun = draft;
         if (begun == null) return;
@@ -147,7 +148,7 @@ final class RunMerger {
         }
     }
 
-    /// The files are being closed: the next start deletes the unfinished merge.
+    /// Stops the current merge at shutdown. The next startup deletes its unfinished file.
     void stop() throws IOException {
         var begun = draft;
         forget();

@@ -20,7 +20,7 @@ final class RunWriter {
     private long position;
     private int filled;
 
-    /// The data begins at `position`.
+    /// Creates a writer for data that starts at `position` in the file.
     RunWriter(DiskFile file, long position) {
         this(file, position, PIECE_BYTES);
     }
@@ -32,13 +32,14 @@ final class RunWriter {
         this.piece = MemorySegment.ofArray(new byte[pieceBytes]);
     }
 
-    /// For the part of the data that begins at `offset`, in pieces of `pieceBytes`. Once all parts are written, all
-    /// data must be read back.
+    /// Returns a writer for the part of the data that starts at `offset`, with a buffer of `pieceBytes`. After all
+    /// parts are written, all data must go through `readBack`.
     RunWriter part(long offset, int pieceBytes) {
         return new RunWriter(file, begin + offset, pieceBytes);
     }
 
-    /// Adds the next `bytes`, at most `PIECE_BYTES`, which were written in parts, to the checksum.
+    /// Reads back the next `bytes` (at most `PIECE_BYTES`) of data written through `part`, and adds them to the
+    /// checksum.
     void readBack(int bytes) throws IOException {
         var read = piece.asSlice(0, bytes);
         file.read(position, read);
@@ -46,17 +47,18 @@ final class RunWriter {
         position += bytes;
     }
 
-    /// Space for the next `bytes` of the data, at most a piece, all zero. Fill it before the next call.
+    /// Returns zeroed space for the next `bytes` of data, at most the buffer size. The caller must fill it before
+    /// the next call.
     MemorySegment next(int bytes) throws IOException {
         return room(bytes).fill((byte) 0);
     }
 
-    /// Adds the first `count` of `words`, at most a piece.
+    /// Appends the first `count` elements of `words`, which must fit into the buffer.
     void put(long[] words, int count) throws IOException {
         MemorySegment.copy(words, 0, room(count * Long.BYTES), RunFile.LONG, 0, count);
     }
 
-    /// Adds `count` of `numbers`, at most a piece.
+    /// Appends `count` elements of `numbers`, starting at `from`. They must fit into the buffer.
     void put(int[] numbers, int from, int count) throws IOException {
         MemorySegment.copy(numbers, from, room(count * Integer.BYTES), RunFile.INT, 0, count);
     }

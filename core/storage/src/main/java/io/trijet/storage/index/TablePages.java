@@ -10,8 +10,8 @@ import java.util.List;
 /// A sparse index of a run's `QueueTable`, which finds a queue's line on disk without holding anything per queue.
 ///
 /// It divides the table into pages, and knows the range of `ConsumeQueue.number` in each. Tables list queues in the
-/// order of their numbers, so one page can have a given queue. Only a queue that was recreated can be out of order;
-/// then the ranges overlap, and several pages are read. Immutable once the table is complete.
+/// order of their numbers, so only one page can contain a given queue. Only a queue that was recreated can be out of
+/// order; then the ranges overlap, and several pages are read. Immutable once the table is complete.
 final class TablePages {
     /// Lines per page.
     static final Tunable LINES = new Tunable("TablePages.LINES", 64, 1);
@@ -25,7 +25,7 @@ final class TablePages {
     private int highest = -1;
     private boolean isAscending = true;
 
-    /// Adds the next page. `numbers` are those of its queues that are still known.
+    /// Adds the next page. `numbers` summarizes the queue numbers in the page, omitting dropped queues.
     void add(MemorySegment page, IntSummaryStatistics numbers) {
         isAscending &= numbers.getMin() > highest;
         highest = numbers.getCount() == 0 ? highest : numbers.getMax();
@@ -45,7 +45,8 @@ final class TablePages {
         return (long) PAGE_HEAP_BYTES * pages.size();
     }
 
-    /// The first page from `from` on that may list the queue with this number; `count` if there is none.
+    /// Returns the first page at or after `from` that may list the queue with this number, or `count` if there is
+    /// none.
     int next(int number, int from) {
         int page = isAscending ? Math.max(from, Bisection.first(pages, one -> one.highest >= number)) : from;
         while (page < count() && (number < pages.get(page).lowest || number > pages.get(page).highest)) page++;

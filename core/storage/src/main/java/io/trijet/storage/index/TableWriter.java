@@ -20,14 +20,14 @@ final class TableWriter {
         pageLines = tuning.get(TablePages.LINES);
     }
 
-    /// `queue` is null if it was forgotten.
+    /// Adds a line, first writing the current page if it is full. `queue` is null if the queue was dropped.
     void add(QueueTable.Line line, @Nullable ConsumeQueue queue, RunWriter out) throws IOException {
         if (lines.size() == pageLines) out.putTable(endPage());
         lines.add(line);
         if (queue != null) numbers.accept(queue.number());
     }
 
-    /// Returns the lines that are not written yet.
+    /// Ends the current page and returns its encoded lines, which the caller must write.
     MemorySegment endPage() {
         var page = QueueTable.write(lines);
         if (!lines.isEmpty()) pages.add(page, numbers);

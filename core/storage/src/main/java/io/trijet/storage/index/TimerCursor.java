@@ -13,7 +13,7 @@ public final class TimerCursor {
     private final TimerIndex index;
     private List<TimerRun> runs = List.of();
     private @Nullable TimerMerge merge;
-    /// The entry at which `merge` stands; `LAST` at its end.
+    /// The current key of `merge`; `LAST` once it is exhausted.
     private TimerKey inFiles = TimerKey.FIRST;
 
     private TimerKey passed = TimerKey.FIRST;
@@ -30,7 +30,8 @@ public final class TimerCursor {
         return key.compareTo(passed) <= 0;
     }
 
-    /// Passes one entry of the index, and returns it if it is a pending timer. The cursor must not be over.
+    /// Advances by one index entry, and returns it if it is a pending timer. Must not be called once `isOver` is
+    /// true.
     public Optional<TimerKey> next() throws IOException {
         try {
             var files = files();
@@ -44,7 +45,7 @@ public final class TimerCursor {
         }
     }
 
-    /// Runs may have been written, merged or deleted since the last step.
+    /// Returns the reader of the runs, recreating it if runs were written, merged or deleted since the last step.
     private TimerMerge files() throws IOException {
         if (merge != null && runs.equals(index.runs())) return merge;
         runs = List.copyOf(index.runs());

@@ -30,15 +30,15 @@ public final class TimerIndex extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(TimerIndex.class);
     private static final String DIRECTORY = "timers";
     private static final int MAGIC = 0x54524A54;
-    /// Looked at in one go: well under a millisecond.
+    /// The number of entries examined in one step, which takes well under a millisecond.
     private static final Tunable STEP_ENTRIES = new Tunable("TimerIndex.STEP_ENTRIES", 2048, 1);
-    /// A `TimerKey` in a `TreeSet`.
+    /// The heap size of a `TimerKey` in a `TreeSet`.
     private static final int KEY_HEAP_BYTES = 56;
 
     private final ArrayList<TimerRun> runs = new ArrayList<>();
-    /// Timers that are in memory only, and not taken.
+    /// The timers that are only in memory and have not been taken for delivery.
     private final TreeSet<TimerKey> young = new TreeSet<>();
-    /// Marks of timers that are in files, if the marks themselves are not.
+    /// The unwritten completion marks of timers that are stored in runs.
     private final TreeSet<TimerKey> marks = new TreeSet<>();
 
     private final TreeSet<TimerKey> taken = new TreeSet<>();
@@ -47,11 +47,12 @@ public final class TimerIndex extends RunIndex {
     private long begin;
     private long keptFrom;
     private long pending;
-    /// Every timer in files below this one is done or taken.
+    /// The scan position in the runs: every stored timer below this key is done or taken.
     private TimerKey passed = TimerKey.FIRST;
 
     private @Nullable TimerMerge merge;
-    /// The first timer in files that waits, if it is known; `LAST` if there is none.
+    /// The first stored timer that is neither done nor taken; `LAST` if there is none, and null if it is not known
+    /// yet.
     private @Nullable TimerKey first;
 
     private TimerIndex(
@@ -93,7 +94,7 @@ public final class TimerIndex extends RunIndex {
         readAgainFrom(passed);
     }
 
-    /// Only what the files have is known.
+    /// Discards the in-memory state and reloads it from the runs.
     private void restore() {
         young.clear();
         marks.clear();
@@ -108,7 +109,7 @@ public final class TimerIndex extends RunIndex {
         whenReset.run();
     }
 
-    /// `listener` is called after the index was truncated or emptied.
+    /// Sets the listener that is called after the index is truncated or reset.
     public void whenReset(Runnable listener) {
         whenReset = listener;
     }
@@ -127,24 +128,25 @@ public final class TimerIndex extends RunIndex {
         first = null;
     }
 
-    /// Timers that are not done.
+    /// Returns the number of timers that are not done.
     public long pendingCount() {
         return pending;
     }
 
-    /// Timers that were taken and are not done.
+    /// Returns the number of timers that were taken for delivery and are not done yet.
     public int takenCount() {
         return taken.size();
     }
 
-    /// A message waits. False if that was known.
+    /// Adds the timer of a delayed message. Returns false if it was already present.
     public boolean add(TimerKey key) {
         boolean isNew = young.add(key);
         if (isNew) pending++;
         return isNew;
     }
 
-    /// The log says that this timer is done: delivered, recalled or replaced. False if it was not pending.
+    /// Marks a timer as done, because the log records that its message was delivered, recalled or replaced. Returns
+    /// false if it was not pending.
     public boolean done(TimerKey key) {
         if (key.position() < begin) return false;
         boolean wasTaken = taken.remove(key);
@@ -200,7 +202,7 @@ public final class TimerIndex extends RunIndex {
         marks.clear();
     }
 
-    /// No timer that is not done lies below.
+    /// Returns a lower bound on the keys of all pending timers.
     private TimerKey firstPending() {
         var lowest = first == null ? passed : first;
         if (!young.isEmpty()) lowest = min(lowest, young.first());
@@ -211,7 +213,8 @@ public final class TimerIndex extends RunIndex {
         return one.compareTo(other) <= 0 ? one : other;
     }
 
-    /// Looks for the first timer in files that waits. False if there is more to look at.
+    /// Searches the runs for the first timer that is neither done nor taken. Returns false if the search is
+    /// unfinished after `maxEntries`.
     private boolean look(int maxEntries) throws IOException {
         if (first != null) return true;
         try {
@@ -233,7 +236,8 @@ public final class TimerIndex extends RunIndex {
         }
     }
 
-    /// A message that the log no longer has waits for nothing.
+    /// Returns true if the reader's current entry is a timer that is neither done nor taken, and its message is
+    /// still in the log.
     boolean isWaiting(TimerMerge at) {
         return at.isLeft()
                 && !at.isMark()
@@ -242,8 +246,8 @@ public final class TimerIndex extends RunIndex {
                 && !taken.contains(at.key());
     }
 
-    /// Takes timers that are due, in their order, at most `maxCount`. There may be more even if it gives less:
-    /// see `nextDueMillis`.
+    /// Takes up to `maxCount` due timers for delivery, in order. More may be due even if fewer are returned; see
+    /// `nextDueMillis`.
     public List<TimerKey> take(long nowMillis, int maxCount) throws IOException {
         var due = new ArrayList<TimerKey>();
         while (due.size() < maxCount && look(tuning.get(STEP_ENTRIES))) {
@@ -257,12 +261,13 @@ public final class TimerIndex extends RunIndex {
         return due;
     }
 
-    /// Takes this timer, due or not. False if it is done or taken.
+    /// Takes the given timer, whether or not it is due. Returns false if it is done or already taken.
     public boolean take(TimerKey key) throws IOException {
         return take(key, key.position() >= files.position() || isLeftInFiles(key));
     }
 
-    /// `isKnown`: the files were just seen to have it.
+    /// Takes the given timer without reading the runs. `isKnown` states whether the caller has just found it in
+    /// them.
     boolean take(TimerKey key, boolean isKnown) {
         boolean isWaiting = key.position() >= files.position()
                 ? young.remove(key)
@@ -282,24 +287,24 @@ public final class TimerIndex extends RunIndex {
         }
     }
 
-    /// Whether the index has this timer, taken or not, and it is not done.
+    /// Returns true if the timer is in the index and not done, whether or not it is taken.
     public boolean isPending(TimerKey key) throws IOException {
         return taken.contains(key) || (key.position() >= files.position() ? young.contains(key) : isLeftInFiles(key));
     }
 
-    /// The first timer above `key` that is taken or in no file; `LAST` if there is none.
+    /// Returns the first timer above `key` that is taken or only in memory, or `LAST` if there is none.
     TimerKey inMemoryAfter(TimerKey key) {
         return min(
                 Objects.requireNonNullElse(young.higher(key), TimerKey.LAST),
                 Objects.requireNonNullElse(taken.higher(key), TimerKey.LAST));
     }
 
-    /// Whether this timer was taken and is not done.
+    /// Returns true if the timer was taken for delivery and is not done yet.
     public boolean isTaken(TimerKey key) {
         return taken.contains(key);
     }
 
-    /// Whether a timer that was taken, and is not done, belongs to a message below `limit`.
+    /// Returns true if any timer that is taken but not done belongs to a message below the position `limit`.
     public boolean hasTakenBelow(long limit) {
         return taken.stream().anyMatch(key -> key.position() < limit);
     }
@@ -310,13 +315,14 @@ public final class TimerIndex extends RunIndex {
         return next.equals(TimerKey.LAST) ? null : next;
     }
 
-    /// When `take` has something to do: the next timer that is not taken is due, or there is more to look at.
+    /// Returns when `take` should next be called: the due time of the next untaken timer, or an earlier time if the
+    /// search for it is unfinished.
     public OptionalLong nextDueMillis() {
         var next = next();
         return next == null ? OptionalLong.empty() : OptionalLong.of(next.dueMillis());
     }
 
-    /// What was taken, and is not done, can be taken again.
+    /// Releases all timers that are taken but not done, so that they can be taken again.
     public void giveBack() {
         for (var key : List.copyOf(taken)) giveBack(key);
     }
@@ -327,7 +333,7 @@ public final class TimerIndex extends RunIndex {
         else readAgainFrom(key);
     }
 
-    /// Looks for all timers whose messages lie below `limit`.
+    /// Starts a scan for all timers whose messages are below the position `limit`.
     public TimerScan below(long limit) {
         return new TimerScan(this, limit);
     }
@@ -336,7 +342,7 @@ public final class TimerIndex extends RunIndex {
         return runs;
     }
 
-    /// Those among the timers in memory that lie below `limit`.
+    /// Returns the untaken in-memory timers whose messages are below the position `limit`.
     List<TimerKey> youngBelow(long limit) {
         if (limit <= files.position()) return List.of();
         return young.stream().filter(key -> key.position() < limit).toList();
@@ -345,7 +351,8 @@ public final class TimerIndex extends RunIndex {
     @Override
     public void deleteBelow(long below) throws IOException {
         keptFrom = Math.max(keptFrom, below);
-        // The timers in between will never be added, so their marks must not lower the count.
+        // Timers between `position` and `below` will never be added, so their completion marks must not lower the
+        // count.
         if (position < below) resetTo(below);
         if (files.wouldDeleteBelow(below)) merger.giveUp();
         files.deleteBelow(below);
@@ -376,7 +383,7 @@ public final class TimerIndex extends RunIndex {
         restore();
     }
 
-    /// Begins anew, empty, at `start`.
+    /// Resets the index to empty at `start`.
     public void resetTo(long start) throws IOException {
         merger.giveUp();
         runs.clear();
@@ -386,7 +393,7 @@ public final class TimerIndex extends RunIndex {
         restore();
     }
 
-    /// Has the damaged run, and what follows it, fed again at the next start.
+    /// Marks the damaged run and all later runs to be rebuilt from the log at the next startup.
     IOException discard(DamagedRunException damage) throws IOException {
         LOG.error("{}", damage.getMessage());
         merger.giveUp();

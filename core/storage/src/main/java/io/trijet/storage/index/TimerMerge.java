@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
 final class TimerMerge {
     static final Tunable WINDOW_ENTRIES = new Tunable("TimerMerge.WINDOW_ENTRIES", 409, 1);
 
-    /// One run, read from a slot on.
+    /// A sequential reader of one run, starting at a given slot.
     private static final class Cursor implements Comparable<Cursor> {
         private final TimerRun run;
         private final MemorySegment window;
@@ -30,7 +30,7 @@ final class TimerMerge {
                     new byte[(int) Math.min(tuning.get(WINDOW_ENTRIES), run.count() - slot) * TimerRun.BYTES]);
         }
 
-        /// False at the end of the run.
+        /// Advances to the next entry. Returns false at the end of the run.
         boolean advance() throws IOException {
             if (at == filled) {
                 filled = (int) Math.min(window.byteSize(), (run.count() - next) * TimerRun.BYTES);
@@ -56,12 +56,12 @@ final class TimerMerge {
     private boolean isMark;
     private boolean isLeft;
 
-    /// Reads all that they have.
+    /// Creates a reader of all entries of the runs.
     TimerMerge(List<TimerRun> runs, Tuning tuning) throws IOException {
         for (var run : runs) enter(new Cursor(run, 0, tuning));
     }
 
-    /// Reads from `from` on, in each run not below its floor.
+    /// Creates a reader that starts in each run at `from` or at the run's floor, whichever is higher.
     TimerMerge(List<TimerRun> runs, TimerKey from, Tuning tuning) throws IOException {
         for (var run : runs)
             enter(new Cursor(run, run.firstSlot(from.compareTo(run.floor()) > 0 ? from : run.floor()), tuning));
@@ -71,7 +71,7 @@ final class TimerMerge {
         if (cursor.advance()) cursors.add(cursor);
     }
 
-    /// Looks at the next timer: `key`, and whether it `isLeft`. False at the end.
+    /// Advances to the next key, which `key`, `isLeft` and `isMark` then describe. Returns false at the end.
     boolean next() throws IOException {
         var first = cursors.poll();
         if (first == null) return false;
@@ -91,12 +91,12 @@ final class TimerMerge {
         return key;
     }
 
-    /// False for a timer whose mark was here, too.
+    /// Returns false if the runs contain both the current timer and its completion mark, which cancel each other.
     boolean isLeft() {
         return isLeft;
     }
 
-    /// True for a mark, false for a timer.
+    /// Returns true if the current entry is a completion mark rather than a timer.
     boolean isMark() {
         return isMark;
     }

@@ -45,7 +45,8 @@ final class TimerRun {
         this.floor = summary.floor;
     }
 
-    /// See `RunFile.Layout`.
+    /// Returns the size of the data that `table` describes, or -1 if the table is invalid. Implements
+    /// `RunFile.Layout`.
     static long dataBytes(MemorySegment table) {
         if (table.byteSize() != TABLE_BYTES || table.get(RunFile.LONG, 32) < 0) return -1;
         long count = table.get(RunFile.LONG, 0);
@@ -86,17 +87,17 @@ final class TimerRun {
         return summary;
     }
 
-    /// Every timer of this run below is done.
+    /// Returns the key below which every timer of this run is done.
     TimerKey floor() {
         return floor;
     }
 
-    /// Younger runs are gone, and what they said of this one.
+    /// Resets the floor to this run's own value, because the newer runs that raised it may have been dropped.
     void lowerFloor() {
         floor = summary.floor;
     }
 
-    /// A younger run says so.
+    /// Raises the floor to `known`, the floor of a newer run, if that is higher.
     void raiseFloor(TimerKey known) {
         if (known.compareTo(floor) > 0) floor = known;
     }
@@ -106,7 +107,7 @@ final class TimerRun {
         file.read(slot * BYTES, target);
     }
 
-    /// The entry at `at` of what `read` gave, checked.
+    /// Verifies and decodes the entry at byte offset `at` in a buffer filled by `read`.
     TimerKey key(MemorySegment entries, long at) throws DamagedRunException {
         if (entries.get(RunFile.INT, at + CHECK) != check(entries, at))
             throw new DamagedRunException(file, "a timer in index file " + file.name() + " is damaged");
@@ -118,7 +119,7 @@ final class TimerRun {
         return entries.get(RunFile.LONG, at + POSITION) < 0;
     }
 
-    /// The slot of the first entry that is not below `key`.
+    /// Returns the slot of the first entry that is not below `key`.
     long firstSlot(TimerKey key) throws IOException {
         long from = 0;
         long end = count;

@@ -27,8 +27,8 @@ public final class TimerScan {
         return isOver;
     }
 
-    /// Looks at the next `maxEntries`, and gives those that are pending and not taken. The first step also looks at
-    /// all that is in memory.
+    /// Examines the next `maxEntries` entries, and returns the matching timers that are pending and not taken. The
+    /// first call also examines all in-memory timers.
     public List<TimerKey> next(int maxEntries) throws IOException {
         var found = new ArrayList<TimerKey>();
         if (!hasLookedAtYoung) found.addAll(index.youngBelow(limit));
@@ -49,12 +49,12 @@ public final class TimerScan {
         return found;
     }
 
-    /// Takes a timer that was found. False if it was done or taken meanwhile.
+    /// Takes a timer that `next` returned. Returns false if it has since been completed or taken.
     public boolean take(TimerKey found) throws IOException {
         return runs.equals(index.runs()) ? index.take(found, true) : index.take(found);
     }
 
-    /// Files may have been merged or deleted since.
+    /// Returns the reader of the runs, recreating it if the runs have changed since the last step.
     private TimerMerge reader() throws IOException {
         var known = merge;
         if (known != null && runs.equals(index.runs())) return known;

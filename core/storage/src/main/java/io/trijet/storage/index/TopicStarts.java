@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /// Every member learns a start from the same record of the log. Stored like empty queues, see `DeletedQueues`: under
 /// `(" topic", 0)`, as the position + 1.
 public final class TopicStarts {
-    /// The topic has no start of its own.
+    /// The value for a topic that has no start of its own, and so starts where the log does.
     public static final long OF_THE_LOG = -1;
 
     private static final String PREFIX = " ";
@@ -20,7 +20,7 @@ public final class TopicStarts {
     private final KnownQueues all;
     private final QueueRanges ranges;
 
-    /// The same as `DeletedQueues` has.
+    /// Creates an instance that stores its entries in the same structures as `DeletedQueues`.
     TopicStarts(KnownQueues all, QueueRanges ranges) {
         this.all = all;
         this.ranges = ranges;
@@ -35,7 +35,7 @@ public final class TopicStarts {
         else all.remember(key(topic), start + 1);
     }
 
-    /// The starts among the ends of queues that a checkpoint has.
+    /// Extracts the topic starts from a checkpoint's queue end offsets.
     public static SortedMap<String, Long> in(SortedMap<QueueKey, Long> maxOffsets) {
         var found = new TreeMap<String, Long>();
         maxOffsets
@@ -44,20 +44,21 @@ public final class TopicStarts {
         return found;
     }
 
-    /// A start of its own outlives the topic: what is kept of it is not served to one of the same name.
+    /// Moves a deleted topic's own start to the deletion record, so that its kept messages are not served to a new
+    /// topic of the same name.
     void topicDeleted(String topic, long at) {
         if (of(topic) != OF_THE_LOG) put(topic, at);
     }
 
-    /// The log, which begins at `logStart`, now ends at `end`: forgets the starts beyond it. A topic whose deletion was
-    /// cut had a start before. It keeps one, because the deletion may be indexed again.
+    /// Removes the starts at or above `end`, where the log is truncated. A topic whose deletion was truncated
+    /// (`undeleted`) had a start before, and gets `logStart` instead, because the deletion may be indexed again.
     void truncateAfter(long logStart, long end, Set<String> undeleted) {
         all().forEach((topic, start) -> {
             if (start >= end) put(topic, undeleted.contains(topic) ? logStart : OF_THE_LOG);
         });
     }
 
-    /// True if the topic has its own start, and that lies below `position`.
+    /// Returns true if the topic has its own start, and that lies below `position`.
     boolean beginsBelow(String topic, long position) {
         long start = of(topic);
         return start != OF_THE_LOG && start < position;

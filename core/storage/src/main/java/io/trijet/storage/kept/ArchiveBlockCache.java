@@ -31,7 +31,7 @@ final class ArchiveBlockCache {
     /// The number of blocks to read ahead of the last requested one, since archives are usually read sequentially.
     static final Tunable AHEAD = new Tunable("ArchiveBlockCache.AHEAD", 4, 0);
 
-    /// The file's name. One that exists is left from the process before.
+    /// The name of the cache file. A file that exists at startup was left by the previous process.
     static final String NAME = "fetched";
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveBlockCache.class);
@@ -47,31 +47,32 @@ final class ArchiveBlockCache {
     private final KeptMessages kept;
     private final int blockBytes;
     private final Consumer<String> whenReported;
-    /// Where each block is in the file, the one that was read last at the end.
+    /// The slot of each cached block in the file, least recently used first.
     private final Map<Block, Integer> places = new LinkedHashMap<>(16, 0.75f, true);
-    /// Places of blocks that were wrong.
+    /// The slots that were freed because their blocks were corrupt.
     private final ArrayDeque<Integer> free = new ArrayDeque<>();
 
     private int placeCount;
     /// True if a full disk kept the file from growing when it last needed to.
     private boolean isDiskFull;
     private final Set<Block> underWay = new HashSet<>();
-    /// Objects of which something is wanted that is not being fetched, because so much else is.
+    /// The objects with a fetch that was deferred because too many fetches were in flight.
     private final Set<String> putOff = new HashSet<>();
 
     private final Map<String, Rejection> rejections = new HashMap<>();
-    /// Null until something was fetched.
+    /// The cache file; null until the first fetch completes.
     private @Nullable DiskFile file;
 
     private record Block(String object, long number) {}
 
-    /// Why an object cannot be read until then.
+    /// A failed read of an object: the reason, and the end of the backoff.
     private record Rejection(String why, long untilNanos) {}
 
-    /// A requested byte range of an object. Bytes after `end` are not read sequentially.
+    /// A requested byte range of an object. Read-ahead stops at `end`.
     record Wanted(String object, long position, long bytes, long end) {}
 
-    /// `whenReported` receives the name of an object when one of its blocks has arrived, or cannot be fetched for now.
+    /// Creates an empty cache. `whenReported` receives the name of an object when one of its blocks has arrived, or
+    /// cannot be fetched for now.
     ArchiveBlockCache(
             StorageContext context,
             ObjectStorage archive,
@@ -88,7 +89,7 @@ final class ArchiveBlockCache {
         this.whenReported = whenReported;
     }
 
-    /// Why the object cannot be read now; empty if it can, or if that is not known.
+    /// Returns the reason for the object's last read failure during its backoff, and otherwise empty.
     Optional<String> rejection(String object) {
         var known = rejections.get(object);
         if (known == null) return Optional.empty();
@@ -97,11 +98,11 @@ final class ArchiveBlockCache {
         return Optional.empty();
     }
 
-    /// The bytes, if all are here. Whatever is not, and what comes next, is fetched.
+    /// Returns the requested bytes if all are cached. Starts fetching any missing blocks and the read-ahead blocks.
     Optional<MemorySegment> read(Wanted wanted) throws IOException {
         long first = wanted.position / blockBytes;
         long last = (wanted.position + wanted.bytes - 1) / blockBytes;
-        // Blocks beyond the capacity would evict the wanted ones, which would be fetched again without end.
+        // Blocks beyond the capacity would evict the requested ones, which would then be refetched forever.
         long capacity = isDiskFull && !log.hasSpare(blockBytes) ? placeCount : context.tuned(MAX_BLOCKS);
         if (last - first >= capacity) {
             if (rejection(wanted.object).isEmpty()) reject(wanted.object, NO_SPACE);
@@ -131,7 +132,7 @@ final class ArchiveBlockCache {
         return bytes;
     }
 
-    /// True if the block is here.
+    /// Returns true if the block is cached. Otherwise starts fetching it, if possible.
     private boolean fetch(Wanted wanted, long number) {
         var block = new Block(wanted.object, number);
         if (places.get(block) != null) return true;
@@ -162,7 +163,7 @@ final class ArchiveBlockCache {
         return false;
     }
 
-    /// There is room for one more.
+    /// Notifies the readers of deferred fetches that another fetch can start.
     private void reportPutOff() {
         var all = List.copyOf(putOff);
         putOff.clear();
@@ -188,7 +189,8 @@ final class ArchiveBlockCache {
         }
     }
 
-    /// Room for one block; -1 if there is none.
+    /// Allocates a slot for one block, evicting the least recently used block if necessary. Returns -1 if no slot
+    /// is available.
     private int place() throws IOException {
         if (!free.isEmpty()) return free.removeFirst();
         if (placeCount < context.tuned(MAX_BLOCKS)) {
@@ -202,7 +204,7 @@ final class ArchiveBlockCache {
         return place;
     }
 
-    /// The object is left alone for a while.
+    /// Records a read failure and starts a backoff, during which the object is not requested.
     void reject(String object, String why) {
         context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
         LOG.error("archived messages cannot be read object={} why={}", object, why);
@@ -210,7 +212,7 @@ final class ArchiveBlockCache {
         whenReported.accept(object);
     }
 
-    /// What was fetched of the object is wrong.
+    /// Evicts all blocks of an object that turned out to be corrupt, and starts a backoff.
     void drop(String object, String why) {
         places.entrySet().removeIf(known -> {
             boolean isOfIt = known.getKey().object.equals(object);
@@ -220,7 +222,7 @@ final class ArchiveBlockCache {
         reject(object, why);
     }
 
-    /// Also abandons the fetches in progress, without reporting them.
+    /// Discards the cache and abandons the fetches in flight, without notifying their readers.
     void close() {
         underWay.clear();
         putOff.clear();

@@ -32,12 +32,12 @@ final class ArchivedContent implements ObjectStorage.Content {
         return shape.fileBytes();
     }
 
-    /// Known once all was read.
+    /// Returns the checksum of the file's index. Valid only after the whole file was read.
     int indexChecksum() {
         return indexChecksum;
     }
 
-    /// What is wrong with the file, if reading it has shown damage.
+    /// Returns a description of the corruption found while reading the file, if any.
     Optional<String> fault() {
         return fault;
     }

@@ -11,7 +11,7 @@ public record ArchivedFile(
         if (from >= to || bytes <= 0) throw new IllegalArgumentException("not a file: " + from + ".." + to);
     }
 
-    /// True if this one makes the other one unnecessary.
+    /// Returns true if this file's range of the log contains that of `other`, which is then redundant.
     public boolean covers(ArchivedFile other) {
         return from <= other.from && other.to <= to;
     }

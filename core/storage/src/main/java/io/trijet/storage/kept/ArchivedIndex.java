@@ -30,22 +30,22 @@ final class ArchivedIndex {
     private final KeptMessages kept;
     private final ArchivedFile archived;
     private final Outcome outcome;
-    /// The record that lists the file ends at or below this position.
+    /// An upper bound on the end of the log record that lists the archived file.
     private final long listedEnd;
 
     private final CRC32C checksum = new CRC32C();
     private @Nullable DiskFile file;
     private boolean isOver;
 
-    /// Callback for the end, unless it was given up.
+    /// Receives the result of the download, unless it is aborted.
     interface Outcome {
-        /// The file is durable and has its name.
+        /// Called when the index file is durable under its final name.
         void copied(KeptFile file) throws IOException;
 
-        /// The archive does not have it, or not now.
+        /// Called when the index cannot be downloaded, possibly only temporarily.
         void failed(String why);
 
-        /// The disk has failed.
+        /// Called when the local disk has failed.
         void diskFailed(IOException why);
     }
 
@@ -146,7 +146,8 @@ final class ArchivedIndex {
                         this::diskFailed));
     }
 
-    /// The index replaces the local records, and after that only the log says which object has them.
+    /// Gives the file its final name once the log record that lists the object is durable. The index replaces the
+    /// local records, after which only the log identifies the object that holds them.
     private void nameOnceLogIsFsynced() {
         if (isOver) return;
         try {
@@ -162,7 +163,8 @@ final class ArchivedIndex {
         kept.disk().fsyncNames(context.lane(), Fsynced.then(() -> named(name), this::diskFailed));
     }
 
-    /// Whatever happened meanwhile, the file is there now.
+    /// Reports the finished file even if the download was aborted meanwhile, because the file now exists under its
+    /// final name.
     private void named(String name) throws IOException {
         isOver = true;
         outcome.copied(kept.openWritten(name));
@@ -186,7 +188,7 @@ final class ArchivedIndex {
         try {
             open.close();
         } catch (IOException _) {
-            // It is deleted with the next one.
+            // The next download deletes the file.
         }
     }
 }

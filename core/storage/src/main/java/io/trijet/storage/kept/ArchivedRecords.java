@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 
 /// The records of kept files of which only the index is stored locally. Owned by the shard's lane.
 interface ArchivedRecords {
-    /// For files that are only moved.
+    /// The implementation without archive access, for files that are only copied or transferred.
     ArchivedRecords NONE = new ArchivedRecords() {
         @Override
         public MemorySegment record(KeptFile file, Place place) throws CorruptRecordException {
@@ -26,16 +26,17 @@ interface ArchivedRecords {
         }
     };
 
-    /// A record at this position of the log, and where its bytes are among those of its file.
+    /// The location of a record: its log position, its offset within its file's record data, and its size.
     record Place(long record, long offset, long bytes) {}
 
-    /// The whole record, checked. Never waits for the archive: see `ArchivedRecordException`.
+    /// Returns the whole record, verified. Never waits for the archive, but throws `ArchivedRecordException`
+    /// instead.
     MemorySegment record(KeptFile file, Place place) throws CorruptRecordException;
 
-    /// True if the file's index has to stay although nothing in it is served: the leader first says that the archive
-    /// need not have it.
+    /// Returns true if the file may still be listed as archived. Its index must then be retained, even if none of
+    /// its messages is served, until the leader removes it from the list.
     boolean isListed(KeptFile file);
 
-    /// The checksum of the file's index, as it was logged with its object; empty if no object is known.
+    /// Returns the checksum of the file's index, as it was logged with its object; empty if no object is known.
     OptionalInt indexChecksum(KeptFile file);
 }

@@ -11,7 +11,7 @@ final class GrowingBytes {
     private byte[] all = new byte[FIRST_BYTES];
     private int size;
 
-    /// Space for the next `bytes`, at most `FIRST_BYTES`. Valid until the next call.
+    /// Returns space for the next `bytes`, at most `FIRST_BYTES`. The space is valid until the next call.
     MemorySegment next(int bytes) {
         if (size + bytes > all.length) all = Arrays.copyOf(all, 2 * all.length);
         size += bytes;

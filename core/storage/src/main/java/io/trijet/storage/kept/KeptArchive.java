@@ -44,39 +44,39 @@ public final class KeptArchive implements ArchivedRecords {
     private final KeptMessages kept;
     private final Listener listener;
     private final Optional<ArchiveBlockCache> blocks;
-    /// By `to`.
+    /// The archived files, keyed by their end position.
     private SortedMap<Long, ArchivedFile> files = Collections.emptySortedMap();
-    /// By their objects: those of which somebody wanted to read what is not here yet.
+    /// The files for which a reader is waiting for a fetch, keyed by object name.
     private final Map<String, KeptFile> awaited = new HashMap<>();
-    /// False until the state is known.
+    /// True once `files` has been set from the broker's state.
     private boolean isKnown;
-    /// Null while no index is being copied.
+    /// The index download in progress; null if there is none.
     private @Nullable ArchivedIndex copying;
 
     private long restUntilNanos;
 
-    /// What the shard does when something has changed here.
+    /// Callbacks that notify the shard of archive events.
     public interface Listener {
-        /// The queues of these topics lie elsewhere now.
+        /// Called when messages of the given topics have moved to another kept file.
         void moved(Set<String> topics);
 
-        /// Messages of the queue have come that somebody wanted to read, or cannot come for now.
+        /// Called when a fetch that a reader of the queue may be waiting for has completed or failed.
         void readable(QueueKey queue);
 
-        /// The disk has failed: the node must end.
+        /// Called when the disk has failed. The node must stop.
         void failed(IOException why);
     }
 
-    /// A file that is to be archived, without a name yet. `lastRecord` is the position of its youngest record.
+    /// A file to be archived, which has no object name yet. `lastRecord` is the position of its newest record.
     public record Upload(ObjectStorage.Content content, long from, long to, int checksum, long lastRecord) {
-        /// Once the content was read.
+        /// Returns the metadata of the uploaded file. Must be called after the content was read completely.
         public ArchivedFile as(String object, long newestMillis) {
             int indexChecksum = ((ArchivedContent) content).indexChecksum();
             return new ArchivedFile(object, from, to, content.bytes(), checksum, indexChecksum, newestMillis);
         }
     }
 
-    /// `archive` is empty where none is configured.
+    /// Creates the shard's view of the archive. `archive` is empty if none is configured on this node.
     public KeptArchive(
             StorageContext context,
             Optional<ObjectStorage> archive,
@@ -95,7 +95,7 @@ public final class KeptArchive implements ArchivedRecords {
         kept.continueInto(this, archive.isPresent());
     }
 
-    /// These files are in the archive, and no others, by `to`. That is safe, and will stay so.
+    /// Sets the complete list of archived files, keyed by end position. The list must come from committed state.
     public void become(SortedMap<Long, ArchivedFile> all) {
         files = all;
         if (isKnown) return;
@@ -103,8 +103,8 @@ public final class KeptArchive implements ArchivedRecords {
         for (var file : List.copyOf(kept.files())) if (file.isArchived()) report(file);
     }
 
-    /// The archive is not known to have what is served of these files: other replicas do. Possible where a node was
-    /// promoted that lacked a part of the log.
+    /// Marks as damaged each archived file that still has served messages but no known object, so that it is
+    /// repaired from other replicas. This can happen after the promotion of a node that lacked part of the log.
     public void reportLost(SortedMap<String, Long> starts) {
         for (var file : kept.files())
             if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts))
@@ -176,19 +176,19 @@ public final class KeptArchive implements ArchivedRecords {
         }
     }
 
-    /// A reader that lacks another block retries the read, and waits again.
+    /// Wakes the readers that wait for the object. A reader that needs another block retries and waits again.
     private void reported(String object) {
         var file = awaited.remove(object);
         if (file != null) report(file);
     }
 
-    /// True if the record that has the byte at `position` is not here.
+    /// Returns true if the record that contains `position` is only in the archive.
     public boolean isArchived(long position) {
         return kept.fileAt(position).filter(KeptFile::isArchived).isPresent();
     }
 
-    /// An upper bound on the timestamps of the messages in the record at `position`; empty if the record is local
-    /// and can be read instead.
+    /// Returns an upper bound on the timestamps of the messages in the record at `position`; empty if the record is
+    /// local and can be read instead.
     public OptionalLong newestMillis(long position) {
         return kept.fileAt(position)
                 .filter(KeptFile::isArchived)
@@ -197,15 +197,17 @@ public final class KeptArchive implements ArchivedRecords {
                 .orElse(OptionalLong.empty());
     }
 
-    /// Where the archived file ends that has `position`. `newestMillis` is the same up to there, and must be present.
+    /// Returns the end of the archived file that contains `position`, up to which `newestMillis` is constant.
+    /// Requires that `newestMillis(position)` is present.
     public long endOfFileAt(long position) {
         return kept.fileAt(position).orElseThrow().to();
     }
 
     // ---- archiving
 
-    /// The oldest file that is here whole, if the whole ones take more than `maxBytes`. The last one is still being
-    /// continued, and what the archive has up to `archivedEnd` is about to leave.
+    /// Returns the next upload: the oldest file with local records, if such files total more than `maxBytes`. Never
+    /// returns the last file, which may still be extended, or a file up to `archivedEnd`, which is already archived
+    /// and about to be replaced.
     public Optional<Upload> next(long maxBytes, long archivedEnd) {
         var whole = kept.files().stream()
                 .filter(file -> !file.isArchived() && file.dataBytes() > 0)
@@ -213,7 +215,7 @@ public final class KeptArchive implements ArchivedRecords {
         long bytes = whole.stream().mapToLong(KeptFile::bytes).sum();
         if (whole.isEmpty() || bytes <= maxBytes) return Optional.empty();
         var oldest = whole.getFirst();
-        // Below the log's start nothing is kept any more that is not kept yet.
+        // Only a range below the log's start is final, because no more messages can be copied out of it.
         boolean isReady = oldest != kept.files().getLast()
                 && !kept.damage().has(oldest)
                 && !oldest.isCut()
@@ -222,7 +224,8 @@ public final class KeptArchive implements ArchivedRecords {
         return isReady ? upload(oldest) : Optional.empty();
     }
 
-    /// Empty if the file turns out to be damaged. Places have no checksum, so the last record itself is read.
+    /// Prepares the file's upload, or returns empty if the file is corrupt. Reads the last record itself, because
+    /// the file's record locations have no checksum.
     private Optional<Upload> upload(KeptFile file) {
         var shape = file.shape();
         try {
@@ -235,7 +238,7 @@ public final class KeptArchive implements ArchivedRecords {
         }
     }
 
-    /// The archive did not take it.
+    /// Called when an upload has failed. Marks the local file as damaged if the upload found it corrupt.
     public void failed(Upload upload) {
         var fault = ((ArchivedContent) upload.content).fault();
         if (fault.isEmpty()) return;
@@ -244,7 +247,7 @@ public final class KeptArchive implements ArchivedRecords {
                 kept.damage().found(file, fault.get());
     }
 
-    /// Archived files of which nothing is served any more, by `to`.
+    /// Returns the end positions of the archived files that no longer contain any served message.
     public List<Long> unserved(SortedMap<String, Long> starts) {
         return kept.files().stream()
                 .filter(file -> isListed(file) && !KeptMessages.isServed(file, starts))
@@ -325,7 +328,8 @@ public final class KeptArchive implements ArchivedRecords {
         restUntilNanos = context.clock().nanos() + REST_NANOS;
     }
 
-    /// The log or the state are not what they were.
+    /// Aborts the index download and clears the list of archived files, after the log or the broker's state was
+    /// truncated or replaced.
     public void forget() {
         if (copying != null) copying.giveUp();
         copying = null;

@@ -28,15 +28,15 @@ public final class KeptBackup {
     private static final String FILE_NAME = "[0-9]{20}";
     private static final long NO_FILE = -1;
 
-    /// Attempts to get one file undamaged; each may come from another node.
+    /// The maximum number of attempts to fetch an intact copy of a file. Each may be served by a different node.
     private static final int MAX_ATTEMPTS = 3;
 
-    /// A running cluster, as far as it has kept files.
+    /// A running cluster from which kept files are fetched.
     public interface Source {
         KeptFetchResponse ask(KeptFetchRequest ask) throws IOException;
     }
 
-    /// A kept file of a backup is not as it was written.
+    /// Thrown if a kept file of a backup is missing or corrupt.
     public static final class DamagedFileException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -48,7 +48,7 @@ public final class KeptBackup {
     private final Disk disk;
     private final Set<Long> ofLastBackup;
 
-    /// Oldest first. Each begins after the one before it, and counts where they overlap.
+    /// The backup's files, in ascending order of start position. Where two overlap, the later one takes precedence.
     private final List<KeptFile> files = new ArrayList<>();
 
     private long nextNumber;
@@ -58,7 +58,7 @@ public final class KeptBackup {
         this.ofLastBackup = ofLastBackup;
     }
 
-    /// Opens what earlier runs have left in a shard's directory, complete or interrupted.
+    /// Opens the files that earlier backups, complete or interrupted, left in a shard's directory.
     public static KeptBackup open(Disk shard, Collection<Long> ofLastBackup) throws IOException {
         var backup = new KeptBackup(shard.directory(DIRECTORY), Set.copyOf(ofLastBackup));
         var numbers = new TreeSet<>(numbersIn(shard));
@@ -70,7 +70,7 @@ public final class KeptBackup {
         return backup;
     }
 
-    /// The numbers of all files in a shard's directory, which is only read.
+    /// Returns the numbers of all kept files in a shard's directory, without modifying it.
     public static List<Long> numbersIn(Disk shard) throws IOException {
         if (!shard.hasDirectory(DIRECTORY)) return List.of();
         return shard.directory(DIRECTORY).names().stream()
@@ -90,17 +90,17 @@ public final class KeptBackup {
                 .orElseThrow(() -> new DamagedFileException(name, "is damaged"));
     }
 
-    /// The files that belong to the next complete backup.
+    /// Returns the numbers of the files that belong to the next complete backup.
     public List<Long> numbers() {
         return files.stream().map(KeptFile::sequence).toList();
     }
 
-    /// Where the last file's range of the log ends; 0 without files.
+    /// Returns the log position at which the last file ends, or 0 if there are no files.
     public long end() {
         return files.isEmpty() ? 0 : files.getLast().to();
     }
 
-    /// Bytes of messages that are in the archive only: the backup has just their index.
+    /// Returns the size of the messages that are only in the archive. The backup contains just their index.
     public long archivedBytes() {
         return files.stream()
                 .filter(KeptFile::isArchived)
@@ -108,10 +108,10 @@ public final class KeptBackup {
                 .sum();
     }
 
-    /// Copies the kept records below `until` that are missing here. `copied` receives the size of each new file.
+    /// Copies the kept records below `until` that the backup lacks. `copied` receives the size of each new file.
     ///
-    /// It begins with the last file that is here, because the cluster may have written that range again with more
-    /// in it.
+    /// Starts with the range of the backup's last file, because the cluster may have rewritten that file with more
+    /// messages.
     public void copy(Source source, long until, LongConsumer copied) throws IOException {
         var point = resumePoint();
         int attempts = 0;
@@ -120,7 +120,7 @@ public final class KeptBackup {
                 case KeptFetchResponse.Whole _ -> {
                     return;
                 }
-                // The cluster no longer has the last message that is here: what it has replaces all.
+                // The cluster no longer has the backup's last message, so its files replace all existing ones.
                 case KeptFetchResponse.Unknown _ -> {
                     clear();
                     point = KeptPoint.NOTHING;
@@ -140,7 +140,8 @@ public final class KeptBackup {
         }
     }
 
-    /// The last record that is here proves that the cluster still has the same history.
+    /// Returns the point from which to resume. It includes the backup's last record, so that the cluster can verify
+    /// that it has the same history.
     private KeptPoint resumePoint() throws IOException {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         var last = files.getLast();
@@ -149,7 +150,7 @@ public final class KeptBackup {
             long record = last.lastRecord();
             return new KeptPoint(last.from(), record, RecordLayout.crc(last.record(record, ArchivedRecords.NONE), 0));
         } catch (CorruptRecordException _) {
-            // It is copied again.
+            // The corrupt file will be copied again.
             return new KeptPoint(last.from(), -1, 0);
         } finally {
             last.rest();
@@ -164,7 +165,8 @@ public final class KeptBackup {
                 && isSound(disk, files.getLast());
     }
 
-    /// False if the file is damaged, or the source has gone on with another one.
+    /// Downloads one file and adds it to the backup. Returns false if it is corrupt or the source switched to
+    /// another file.
     private boolean take(Source source, KeptFetchRequest ask, KeptFetchResponse.Piece first, LongConsumer copied)
             throws IOException {
         if (disk.usableBytes() < first.total())
@@ -193,7 +195,8 @@ public final class KeptBackup {
         return next.file() == first.file() && next.total() == first.total() && next.offset() == offset;
     }
 
-    /// Reads the whole file. Of one that has only an index just the frames can be checked here; nodes check the rest.
+    /// Reads the whole file and returns true if it is intact. For an index-only file, only the frames can be
+    /// verified here; nodes verify the rest.
     static boolean isSound(Disk disk, KeptFile file) throws IOException {
         var check = new KeptCheck(file.bytes());
         var piece = MemorySegment.ofArray(new byte[(int) Math.min(file.bytes(), 1 << 20)]);
@@ -217,7 +220,7 @@ public final class KeptBackup {
         if (!ofLastBackup.contains(file.sequence())) disk.delete(file.name());
     }
 
-    /// Leaves out all files: they are of a history that the cluster gave up.
+    /// Excludes all files from the next backup, because they belong to a history that the cluster has abandoned.
     public void clear() throws IOException {
         truncate(0);
     }
@@ -227,15 +230,15 @@ public final class KeptBackup {
         disk.fsyncNames();
     }
 
-    /// Leaves out the files of which nothing is served by a state that has these topic starts. That state knows which
-    /// topics are kept only below `logStart`.
+    /// Excludes the files that contain no served message according to the topic `starts`. Considers only files
+    /// below `logStart`, because the starts determine the kept topics only up to there.
     public void dropUnserved(SortedMap<String, Long> starts, long logStart) throws IOException {
         for (var file : List.copyOf(files))
             if (file.to() <= logStart && !KeptMessages.isServed(file, starts)) remove(file);
     }
 
     /// Finds the first file that is only an index and whose range is in none of the `listed` objects, which are
-    /// keyed by their end. Leaves it out with all later files, so that `copy` fetches them again. Returns false if
+    /// keyed by their end. Excludes it and all later files, so that `copy` fetches them again. Returns false if
     /// there is no such file.
     public boolean dropFromFirstUnlisted(NavigableMap<Long, ArchivedFile> listed) throws IOException {
         for (int i = 0; i < files.size(); i++) {
@@ -248,7 +251,7 @@ public final class KeptBackup {
         return false;
     }
 
-    /// Deletes the files of a shard's directory that a complete backup does not name.
+    /// Deletes the kept files in a shard's directory other than `numbers`, the files of a complete backup.
     public static void deleteAllBut(Disk shard, Collection<Long> numbers) throws IOException {
         var named = Set.copyOf(numbers);
         for (long number : numbersIn(shard))

@@ -14,9 +14,10 @@ final class KeptCheck {
     private final long fileBytes;
     private final MemorySegment head = MemorySegment.ofArray(new byte[KeptShape.BYTES]);
     private final MemorySegment tail = MemorySegment.ofArray(new byte[KeptShape.BYTES]);
-    /// Of the bytes between the two frames.
+    /// The checksum of the bytes between the header and trailer frames.
     private final CRC32C between = new CRC32C();
-    /// Of all bytes after the first frame: in a file whose records are archived, of the index.
+    /// The checksum of all bytes after the first frame. For a file whose records are archived, this is the index
+    /// checksum.
     private final CRC32C afterHead = new CRC32C();
 
     private long position;
@@ -25,7 +26,7 @@ final class KeptCheck {
         this.fileBytes = fileBytes;
     }
 
-    /// How many bytes were added.
+    /// Returns the number of bytes added so far.
     long position() {
         return position;
     }
@@ -49,15 +50,16 @@ final class KeptCheck {
         if (part.byteSize() > 0) frame.asSlice(Math.max(0, position - frameAt)).copyFrom(part);
     }
 
-    /// Those of the next bytes that lie in `[from, to)` of the file.
+    /// Returns the part of `bytes`, the next chunk to be added, that is within the file range `[from, to)`.
     MemorySegment part(MemorySegment bytes, long from, long to) {
         long begin = Math.clamp(from - position, 0, bytes.byteSize());
         long end = Math.clamp(to - position, begin, bytes.byteSize());
         return bytes.asSlice(begin, end - begin);
     }
 
-    /// What is wrong with a file of this shape, once all its bytes were added. The frame of an archived file has no
-    /// checksum of the index alone: without `indexChecksum` only its frames are checked.
+    /// Returns a description of the file's corruption, or empty if it is intact. All bytes must have been added. An
+    /// archived file's frame has no checksum of the index alone, so without `indexChecksum` only its frames are
+    /// verified.
     Optional<String> fault(KeptShape shape, OptionalInt indexChecksum) {
         assert isDone() : "only " + position + " of " + fileBytes + " bytes were checked";
         var frame = shape.encode();

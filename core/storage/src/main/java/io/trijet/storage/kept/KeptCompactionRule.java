@@ -10,16 +10,17 @@ import java.util.List;
 ///
 /// The files therefore take less than twice the size of the live data, and a message is written at most a few times.
 final class KeptCompactionRule {
-    /// So many small neighbours become one.
+    /// The number of small adjacent files that are merged into one.
     static final Tunable NEIGHBOURS = new Tunable("KeptCompactionRule.NEIGHBOURS", 8, 2);
 
-    /// Size of a file's records, and of the messages in it that are served. Not `isInOrder`: it has no index of keys,
-    /// or parts that another file has.
+    /// A file's usage: the size of its records and of its messages that are still served. `isInOrder` is false if
+    /// the file must be rewritten because it has no key index or is partly superseded by another file.
     record Load(long dataBytes, long servedBytes, long entries, int keys, boolean isInOrder) {
-        /// Of a file that is damaged, or whose records are in the archive: it stays as it is.
+        /// The value for a damaged or archived file, which is never compacted.
         static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, true);
 
-        /// Whether `count` such files fit into one. Otherwise a merge would split them again, and never end.
+        /// Returns true if `count` files of this size fit into one. Otherwise a merge would split them again, and
+        /// compaction would never end.
         private boolean fits(int count, KeptCopy.Sizes full) {
             return dataBytes < full.maxBytes() / count
                     && entries <= full.maxEntries() / count
@@ -35,7 +36,7 @@ final class KeptCompactionRule {
         }
     }
 
-    /// Files from the number `first` on, up to before `end`.
+    /// The files with the indexes `[first, end)`.
     record Range(int first, int end) {
         static final Range NOTHING = new Range(0, 0);
 
@@ -46,7 +47,8 @@ final class KeptCompactionRule {
 
     private KeptCompactionRule() {}
 
-    /// The last file is being continued, so it is left alone if it has keys and any of its messages is served.
+    /// Returns the files to compact next. The last file may still be extended, so it is chosen only if it must be
+    /// rewritten or has fully expired.
     static Range find(List<Load> files, KeptCopy.Sizes full, Tuning tuning) {
         int neighbours = tuning.get(NEIGHBOURS);
         for (int i = 0; i < files.size(); i++) if (!files.get(i).isInOrder) return new Range(i, i + 1);

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane. It reads only the messages that it copies, which it locates through the consume queues.
 final class KeptCopy {
-    /// Records of one step, at most.
+    /// The maximum number of records copied in one step.
     private static final Tunable STEP_RECORDS = new Tunable("KeptCopy.STEP_RECORDS", 1000, 1);
 
-    /// Limits for a file, whose index is in memory while it is written. A last file below `smallBytes` is written
-    /// again with what comes now, so that few messages do not make many files.
+    /// The size limits of a file, whose index is in memory while it is written. If the last file is smaller than
+    /// `smallBytes`, it is rewritten together with the new messages, to avoid many small files.
     record Sizes(long maxBytes, long maxEntries, int maxKeys, long smallBytes) {
         private static final Tunable MAX_BYTES = new Tunable("KeptCopy.MAX_BYTES", 256 << 20, 4096);
         private static final Tunable MAX_ENTRIES = new Tunable("KeptCopy.MAX_ENTRIES", 1 << 18, 4);
@@ -49,11 +49,11 @@ final class KeptCopy {
     private final Sizes sizes;
     private final long to;
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
-    /// Where queues end in the files that are written again: what comes after may be damaged, and is not read.
+    /// The end offset of each queue in the files being rewritten. Later entries may be corrupt and are not read.
     private final Map<QueueKey, Long> ends = new HashMap<>();
 
     private long from;
-    /// Null between two files.
+    /// The file being written; null between two files.
     private @Nullable KeptDraft draft;
 
     private long lastRecord = -1;
@@ -70,7 +70,7 @@ final class KeptCopy {
         this.to = to;
     }
 
-    /// Of the log's records below `to`, as far as they have messages of these topics.
+    /// Creates a job that copies the given topics' records below `to` out of the log.
     static KeptCopy ofLog(Sources sources, Collection<String> topics, long to) throws IOException {
         var copy = new KeptCopy(sources, sources.log.startPosition(), to);
         var wanted = copy.queuesOf(topics);
@@ -79,7 +79,8 @@ final class KeptCopy {
         return copy;
     }
 
-    /// Of what is still served in these files, which follow each other. The new ones cover them.
+    /// Creates a job that rewrites the messages still served from the given consecutive files. The new files cover
+    /// the same range.
     static KeptCopy ofFiles(Sources sources, List<KeptFile> files) throws IOException {
         var copy =
                 new KeptCopy(sources, files.getFirst().from(), files.getLast().to());
@@ -109,7 +110,7 @@ final class KeptCopy {
         if (cursor.hasNext()) cursors.add(cursor);
     }
 
-    /// Begins with what the last file has, if that is little: the new file covers it.
+    /// Includes the last file's messages in this copy if that file is small, so that the new file replaces it.
     private void continueLast(List<QueueKey> wanted) throws IOException {
         if (kept.files().isEmpty()) return;
         var last = kept.files().getLast();
@@ -121,7 +122,7 @@ final class KeptCopy {
         for (var extent : last.extents()) {
             long first = Math.max(extent.firstOffset(), queues.minOffset(extent.queue()));
             var next = begins.get(extent.queue());
-            // Nothing of it is served any more.
+            // None of this extent's messages is served any more.
             if (first >= extent.end()) continue;
             if (next == null || next != extent.end()) return;
             begins.put(extent.queue(), first);
@@ -131,19 +132,19 @@ final class KeptCopy {
         for (var begin : begins.entrySet()) add(begin.getKey(), begin.getValue());
     }
 
-    /// True if all was copied, and the files have it that were ended.
+    /// Returns true if all messages were copied and the last file was finished.
     boolean isDone() {
         return cursors.isEmpty() && draft == null;
     }
 
-    /// Bytes that the next file may take, with its index.
+    /// Returns the disk space that the next file may need, including its index.
     long maxBytes() {
         long data = Math.min(sizes.maxBytes, to - from);
         long index = sizes.maxEntries * (EntryLayout.BYTES + KeptFile.PLACE_BYTES) + (long) sizes.maxKeys * Long.BYTES;
         return data + Math.min(4 * data, index) + (1 << 20);
     }
 
-    /// Copies some records; false once the file should be finished.
+    /// Copies a batch of records. Returns false once the current file should be finished with `end`.
     boolean step(Clock clock, long untilNanos) throws IOException {
         var out = draft;
         if (out == null) draft = out = new KeptDraft(kept.disk(), from, kept.keyReader(), kept.tuning());
@@ -154,7 +155,8 @@ final class KeptCopy {
             cursors.remove();
             var entry = next.entry();
             if (entry.record() < from) {
-                // A file that was cut at damaged entries still lists them, and the file before it has them.
+                // A file that was trimmed among corrupt entries still lists them, but they belong to the previous
+                // file.
                 advance(next);
                 continue;
             }
@@ -175,7 +177,7 @@ final class KeptCopy {
         add(cursor);
     }
 
-    /// False once all are written.
+    /// Writes keys until the deadline. Returns false once all are written.
     private static boolean writeKeys(KeptDraft out, Clock clock, long untilNanos) throws IOException {
         do if (!out.writeKeys()) return false;
         while (clock.nanos() < untilNanos);
@@ -192,7 +194,7 @@ final class KeptCopy {
             if (!reader.next()) throw new CorruptRecordException(record, "the log ends there");
             out.record(record, view.bytes().asSlice(0, reader.size()));
         } catch (CorruptRecordException e) {
-            // Another member may have sent a file that has it.
+            // A kept file received from another replica may contain the record.
             if (!kept.holds(record)) throw e;
             out.record(record, kept.record(record));
         }

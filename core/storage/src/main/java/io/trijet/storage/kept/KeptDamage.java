@@ -25,13 +25,14 @@ import org.slf4j.LoggerFactory;
 final class KeptDamage {
     private static final Logger LOG = LoggerFactory.getLogger(KeptDamage.class);
     private static final String MARKER = "damaged-";
-    /// A stalled repair is retried even without new copies, because the unreadable message may have expired.
+    /// The interval after which a stalled repair is retried even without new copies, because the unreadable message
+    /// may have expired.
     private static final long RETRY_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final StorageContext context;
     private final Disk disk;
     private final List<KeptFile> files;
-    /// By file name.
+    /// The repair state of each damaged file, keyed by file name.
     private final Map<String, Mark> marks = new HashMap<>();
 
     private Runnable whenFound = () -> {};
@@ -46,7 +47,7 @@ final class KeptDamage {
         }
     }
 
-    /// `files` is the live list of kept files.
+    /// Creates a tracker for `files`, the live list of kept files.
     KeptDamage(StorageContext context, Disk disk, List<KeptFile> files) {
         this.context = context;
         this.disk = disk;
@@ -75,7 +76,7 @@ final class KeptDamage {
     void found(KeptFile file, String why) {
         if (has(file) || !files.contains(file)) return;
         marks.put(file.name(), new Mark(why));
-        // Its records are not here, so it cannot be written again from itself.
+        // An archived file has no local records, so it cannot be rewritten from its own content.
         if (file.isArchived()) stall(file);
         context.meter().add(StorageMetric.DAMAGED_RANGES_FOUND, 1);
         context.meter().set(StorageMetric.KEPT_FILES_DAMAGED, marks.size());
@@ -84,7 +85,7 @@ final class KeptDamage {
         try {
             if (!disk.exists(marker(file))) disk.replace(marker(file), MemorySegment.ofArray(new byte[0]));
         } catch (IOException e) {
-            // After a restart the scrubber finds it again.
+            // After a restart the scrubber finds the damage again.
             LOG.warn("recording the damage of a kept file failed file={} why={}", file.path(), e.toString());
         }
     }
@@ -93,7 +94,8 @@ final class KeptDamage {
         return marks.containsKey(file.name());
     }
 
-    /// The file was deleted. `isReplaced`: other files have its messages; otherwise these have expired.
+    /// Clears the damage marker of a deleted file. `isReplaced` is true if other files hold its messages, and false
+    /// if they have expired.
     void deleted(KeptFile file, boolean isReplaced) throws IOException {
         if (marks.remove(file.name()) == null) return;
         disk.delete(marker(file));
@@ -105,7 +107,7 @@ final class KeptDamage {
         LOG.info("damaged kept file {} file={}", isReplaced ? "repaired" : "deleted", file.path());
     }
 
-    /// The oldest file that is to be written again now, of those that end at or below `position`.
+    /// Returns the oldest damaged file that ends at or below `position` and is due for a rewrite.
     Optional<KeptFile> nextToRewrite(long position) {
         long now = context.clock().nanos();
         return damaged().stream()
@@ -114,14 +116,14 @@ final class KeptDamage {
                 .findFirst();
     }
 
-    /// Writing the file again has failed at a message that cannot be read here.
+    /// Marks the file's repair as stalled, because one of its messages cannot be read locally.
     void stall(KeptFile file) {
         if (!has(file)) return;
         mark(file).isStalled = true;
         mark(file).stalledNanos = context.clock().nanos();
     }
 
-    /// Copies of records in `[from, to)` have arrived.
+    /// Resumes the stalled repairs that overlap `[from, to)`, after copies of that range have arrived.
     void resume(long from, long to) {
         for (var file : damaged()) if (file.from() < to && from < file.to()) mark(file).isStalled = false;
     }
@@ -136,7 +138,7 @@ final class KeptDamage {
         return mark;
     }
 
-    /// Oldest first.
+    /// Returns the damaged files, oldest first.
     List<KeptFile> damaged() {
         return marks.isEmpty() ? List.of() : files.stream().filter(this::has).toList();
     }

@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
 ///
 /// The file is valid once it has been fsynced and has its final name. Owned by the shard's lane.
 final class KeptDraft {
-    /// The file's temporary name: one that exists is left from a failed attempt.
+    /// The file's temporary name. An existing file of this name was left by a failed attempt.
     static final String NAME = "writing";
 
     private static final Tunable PIECE_BYTES = new Tunable("KeptDraft.PIECE_BYTES", 1 << 18, 256);
@@ -51,7 +51,7 @@ final class KeptDraft {
         int bytes;
     }
 
-    /// For records of the log from `from` on.
+    /// Starts a file whose range of the log begins at `from`.
     KeptDraft(Disk disk, long from, KeyReader reader, Tuning tuning) throws IOException {
         pieceBytes = tuning.get(PIECE_BYTES);
         this.disk = disk;
@@ -74,7 +74,7 @@ final class KeptDraft {
         return keys.count();
     }
 
-    /// Adds a whole record that was checked, and lies behind all before.
+    /// Appends a whole, verified record. Records must be added in log order.
     void record(long position, MemorySegment bytes) throws IOException {
         int number = placeCount++;
         var record = RecordReader.trusting(bytes, position);
@@ -88,10 +88,11 @@ final class KeptDraft {
         dataBytes += bytes.byteSize();
     }
 
-    /// Adds a message of the last record.
+    /// Adds the index entry of a message in the most recently added record.
     void message(QueueKey queue, long queueOffset, QueueEntry entry) {
         var known = queues.computeIfAbsent(queue, _ -> new QueueRows());
-        // A queue that begins anew further on was deleted: nobody can ask for what it had.
+        // A gap in the offsets means that the queue was deleted and recreated, so its earlier messages can no
+        // longer be requested.
         boolean isNew = known.count == 0 || known.firstOffset + known.count != queueOffset;
         if (isNew) {
             entries -= known.count;
@@ -124,15 +125,16 @@ final class KeptDraft {
         filled = 0;
     }
 
-    /// Writes some of the keys, once all records are here. False if none is left: now the file can be ended.
+    /// Writes the next batch of keys, after all records were added. Returns false if none remain, and `end` may be
+    /// called.
     boolean writeKeys() throws IOException {
         var next = keys.next();
         write(next);
         return next.byteSize() > 0;
     }
 
-    /// Writes the rest of the index: the file holds everything that is kept of the records below `to`. It must then
-    /// be fsynced and named.
+    /// Writes the rest of the index, and sets `to` as the end of the file's range. The caller must then fsync and
+    /// rename the file.
     DiskFile end(long to) throws IOException {
         write(keys.blocks());
         write(places.bytes());

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// the beginning of the unfinished file. For a repair, files are received as `PeerCopies` instead.
 public final class KeptExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeptExchange.class);
-    /// The temporary name of a file that is being taken.
+    /// The temporary name of a file that is being received.
     static final String NAME = "taking";
 
     private static final long NO_FILE = -1;
@@ -32,53 +32,54 @@ public final class KeptExchange {
     private final KeptMessages kept;
     private final Shard shard;
     private final Consumer<IOException> failed;
-    /// Null while no file is being taken.
+    /// The file that is being received; null if there is none.
     private @Nullable Taking taking;
 
     private long takenTo;
 
-    /// The shard that messages are kept of.
+    /// The shard that owns the kept messages.
     public interface Shard {
-        /// Messages of these topics came from another member, or were deleted to be fetched again.
+        /// Called when kept messages of the given topics were received from another replica, or deleted in order to
+        /// be refetched.
         void taken(Set<String> topics);
 
-        /// True if what must be kept of records below `position` is in files, although the log may still have
-        /// them. Otherwise it will be, if this is possible: ask again later.
-        /// `isCurrent`: this member leads, and lacks nothing.
+        /// Returns true if all messages below `position` that must be kept are in kept files, even if they are also
+        /// still in the log. Otherwise starts copying them if possible, and the caller should retry later.
+        /// `isCurrent` is true if this replica is the leader and its log is complete.
         boolean isSharedBelow(long position, boolean isCurrent) throws IOException;
 
-        /// A record of the log that must be kept and cannot be read. Others may have kept it already, and deleted
-        /// it from their logs.
+        /// Returns the position of a log record that must be kept but cannot be read, if any. Other replicas may
+        /// have already copied it to a kept file and deleted it from their logs.
         Optional<Long> unreadable();
     }
 
-    /// What has become of a piece.
+    /// The result of receiving one piece of a file.
     public enum Taken {
-        /// The next one can be asked for.
+        /// The next piece can be requested.
         PIECE,
-        /// It was the last one of a file, which is durable.
+        /// The piece completed the file, which is now durable.
         FILE,
-        /// It was the last one of a file, which is not as it was written.
+        /// The piece completed the file, but the file is corrupt.
         DAMAGED,
         /// The disk has no room for the file.
         NO_ROOM
     }
 
-    /// What a file is taken for.
+    /// The purpose for which a file is received.
     private sealed interface Purpose {
-        /// It takes the place of all that is kept here from `from` on, up to its own end.
+        /// The received file replaces all local kept messages between `from` and the file's end.
         record Replace(long from, boolean isLastChance) implements Purpose {}
 
-        /// Damaged files in this range are repaired with it.
+        /// The received file is used to repair the damaged files in `range`.
         record Repair(Damaged range) implements Purpose {}
     }
 
-    /// A file on its way.
+    /// A partially received file.
     private static final class Taking {
         final KeptFetchResponse.Piece first;
         final DiskFile file;
         final KeptCheck check;
-        /// The file is closed when its fsync completes.
+        /// True once the final fsync has started. Its callback closes the file.
         boolean isEnding;
 
         Taking(KeptFetchResponse.Piece first, DiskFile file) {
@@ -97,7 +98,7 @@ public final class KeptExchange {
         }
     }
 
-    /// `failed` is called once if the disk fails: the node must end.
+    /// Creates the exchange. `failed` is called once if the disk fails: the node must then stop.
     public KeptExchange(
             StorageContext context, CommitLog log, KeptMessages kept, Shard shard, Consumer<IOException> failed) {
         this.context = context;
@@ -107,16 +108,17 @@ public final class KeptExchange {
         this.failed = failed;
     }
 
-    // ---- Giving
+    // ---- Sending
 
-    /// What comes next: a file, at most `maxBytes` of it, if there is one. `isCurrent`: no log is more recent.
+    /// Handles a fetch request, returning up to `maxBytes` of the next file if there is one. `isCurrent` is true if
+    /// no replica has a more recent log than this one.
     public KeptFetchResponse after(KeptFetchRequest ask, int maxBytes, boolean isCurrent) throws IOException {
         if (ask.point().record() >= log.writtenEnd()) return new KeptFetchResponse.Whole(0);
         return next(ask, maxBytes, isCurrent);
     }
 
-    /// Like [#after], for a member that copies this log and knows no later term. Only then does a record beyond the
-    /// end of this log belong to a lost history.
+    /// Handles a fetch request like `after`, for a follower that replicates this log and knows no later term. Only
+    /// for such a requester does a record beyond this log's end prove a diverged history.
     public KeptFetchResponse forFollower(KeptFetchRequest ask, int maxBytes) throws IOException {
         return ask.until() <= log.writtenEnd() ? next(ask, maxBytes, true) : after(ask, maxBytes, true);
     }
@@ -138,12 +140,14 @@ public final class KeptExchange {
         return new KeptFetchResponse.Whole(shard.isSharedBelow(ask.until(), isCurrent) ? ask.until() : 0);
     }
 
-    /// True if other files have all its messages. Files are sent whole, so it would replace those at the receiver.
+    /// Returns true if other files have superseded all messages of `file`. It must not be sent: files are sent
+    /// whole, so it would replace those files at the receiver.
     private static boolean isReplaced(KeptFile file) {
         return !file.isArchived() && file.extents().stream().allMatch(extent -> extent.end() <= extent.firstOffset());
     }
 
-    /// True if the record is here as well, with the same checksum, which covers those of all records before it.
+    /// Returns true if this replica has the point's record with the same checksum. Through the record chain, this
+    /// proves that all earlier records match too.
     private boolean isKnown(KeptPoint point) {
         if (point.record() < 0) return true;
         if (!log.holds(point.record())) return false;
@@ -154,44 +158,45 @@ public final class KeptExchange {
         }
     }
 
-    /// True if this member cannot determine which record it has there.
+    /// Returns true if `position` is in a damaged kept file, so that this replica cannot identify its record there.
     private boolean isDamagedAt(long position) {
         return kept.fileAt(position).filter(kept.damage()::has).isPresent();
     }
 
     // ---- Repairing
 
-    /// The ranges of the kept files that are damaged, oldest first.
+    /// Returns the ranges of the kept files that are damaged, oldest first.
     public List<Damaged> damagedFiles() {
         return kept.damage().damaged().stream()
                 .map(file -> new Damaged(file.from(), file.to()))
                 .toList();
     }
 
-    /// True if a damaged file in this range cannot be written again with what is here.
+    /// Returns true if a damaged file in this range cannot be rewritten from local data.
     public boolean needsCopies(Damaged range) {
         return kept.damage().damaged().stream()
                 .anyMatch(file -> range.overlaps(new Damaged(file.from(), file.to()))
                         && kept.damage().isStalled(file));
     }
 
-    /// Takes a piece of a file that may have what is unreadable in this range, whether it is damaged or not.
+    /// Receives a piece of another replica's file for the repair of `range`. The file is accepted even if it is
+    /// damaged, because it may hold the records that are unreadable locally.
     public void takeCopy(KeptFetchResponse.Piece piece, Damaged range, Consumer<Taken> outcome) throws IOException {
         take(piece, new Purpose.Repair(range), outcome);
     }
 
-    /// The copies from one member have arrived: the repair is retried.
+    /// Retries the repair of `range` after all copies from one replica have arrived.
     public void copiesTaken(Damaged range) {
         kept.damage().resume(range.from, range.to);
     }
 
-    /// Deletes the copies: the repair is done, or has failed with them.
+    /// Deletes the files fetched for a repair, after the repair has succeeded or failed.
     public void deleteCopies() throws IOException {
         kept.peerCopies().clear();
     }
 
-    /// A second proof that this member has the same log, for a member whose copy of the last kept record is damaged
-    /// or deleted: the log's first record.
+    /// Returns a point based on the log's first record. It is an alternative proof of a shared history, for a peer
+    /// whose copy of the last kept record is damaged or deleted.
     public Optional<KeptPoint> pointOfLog(long end) {
         long first = log.startPosition();
         if (first >= log.writtenEnd()) return Optional.empty();
@@ -202,41 +207,43 @@ public final class KeptExchange {
         }
     }
 
-    // ---- Taking
+    // ---- Receiving
 
-    /// How far this member has what must be kept.
+    /// Returns the point up to which this replica has all kept messages.
     public KeptPoint point() {
         return kept.point();
     }
 
-    /// Where the range of the last file begins. Empty if there is none, or if it is archived.
+    /// Returns the start position of the last file, or empty if there is no file or the last one is archived.
     public Optional<Long> lastFileStart() {
         if (kept.isEmpty()) return Optional.empty();
         var last = kept.files().getLast();
         return last.isArchived() ? Optional.empty() : Optional.of(last.from());
     }
 
-    /// From the end of the files up to a record of the log that must be kept and cannot be read. Another member's files
-    /// for it are to be taken in order, because all that lies before the last file's end counts as kept.
+    /// Returns the range from the end of the kept files through an unreadable log record that must be kept, if
+    /// there is one. Another replica's files for this range must be fetched in order, because everything before the
+    /// last file's end counts as kept.
     public Optional<Damaged> damaged() {
         long keptTo = Math.max(
                 log.startPosition(), kept.isEmpty() ? 0 : kept.files().getLast().to());
         return shard.unreadable().map(record -> new Damaged(Math.min(keptTo, record), record + 1));
     }
 
-    /// Kept messages of records in `[from, to)`.
+    /// A log range `[from, to)` whose kept messages need repair.
     public record Damaged(long from, long to) {
         public boolean overlaps(Damaged other) {
             return from < other.to && other.from < to;
         }
     }
 
-    /// End of the range that the last file covers that was taken.
+    /// Returns the end position of the most recently received file.
     public long takenTo() {
         return takenTo;
     }
 
-    /// For what comes after `point`: the next piece of a file that is being taken, or a new one.
+    /// Builds the request for the data after `point`: the next piece of the file being received, or the start of a
+    /// new file.
     public KeptFetchRequest ask(KeptPoint point, long until) {
         var now = taking;
         return now == null
@@ -244,22 +251,25 @@ public final class KeptExchange {
                 : new KeptFetchRequest(point, until, now.first.file(), now.check.position());
     }
 
-    /// True if this member does not have everything that must be kept: its log has passed over something.
+    /// Returns true if kept messages may be missing, because the log's start skipped a range that was never copied
+    /// locally.
     public boolean isIncomplete() {
         return kept.isIncomplete();
     }
 
-    /// The log is to begin further on than retention has come here. Durable on return.
+    /// Marks the kept files as incomplete, before the log's start moves past records that were not copied locally.
+    /// Durable on return.
     public void passedOver() throws IOException {
         kept.markIncomplete(true);
     }
 
-    /// Everything is here that must be kept of records below the log's start. Durable on return.
+    /// Marks the kept files as complete: they hold all messages below the log's start that must be kept. Durable on
+    /// return.
     public void complete() throws IOException {
         kept.markIncomplete(false);
     }
 
-    /// Deletes what is kept here: it is of another log.
+    /// Deletes all local kept files, because they belong to a different log.
     public void clear() throws IOException {
         forget();
         var topics = new TreeSet<String>();
@@ -331,7 +341,8 @@ public final class KeptExchange {
         }
     }
 
-    /// True if the file and the damaged one are the index of the same object, which is the same on all replicas.
+    /// Returns true if `file` and the damaged local file are both the index of the same archive object. That index
+    /// is identical on all replicas.
     private boolean isIndexOf(KeptFile file, Damaged range) {
         return kept.indexChecksum(file).isPresent()
                 && kept.fileAt(range.from)
@@ -362,7 +373,7 @@ public final class KeptExchange {
         LOG.info("kept messages received from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
     }
 
-    /// What is being taken is void.
+    /// Aborts the incoming transfer, if there is one.
     public void forget() {
         var now = taking;
         taking = null;

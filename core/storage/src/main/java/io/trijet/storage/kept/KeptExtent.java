@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /// Consecutive messages of one queue in one kept file. Owned by that file.
 final class KeptExtent {
-    /// A search steps over so many damaged entries, those of a page, to find a sound one.
+    /// The maximum number of corrupt entries that a search skips to find an intact one. It covers a disk page.
     private static final int MAX_SKIPPED = 256;
 
     private final KeptFile file;
@@ -27,7 +27,7 @@ final class KeptExtent {
         this.end = line.firstOffset() + line.count();
     }
 
-    /// The same messages in a copy of the file.
+    /// Returns a copy of this extent that belongs to `other`, a copy of its file.
     KeptExtent copyIn(KeptFile other) {
         var copy = new KeptExtent(other, line);
         copy.firstOffset = firstOffset;
@@ -35,7 +35,8 @@ final class KeptExtent {
         return copy;
     }
 
-    /// About the size of the messages from this offset on: the line has that of all instead of a checksum.
+    /// Estimates the size of the messages from `queueOffset` on. In kept files, a table line's checksum field holds
+    /// the total size of its messages.
     long bytesFrom(long queueOffset) {
         long left = Math.clamp(end - queueOffset, 0, end - firstOffset);
         return left == 0 ? 0 : line.checksum() * left / line.count();
@@ -53,7 +54,7 @@ final class KeptExtent {
         return firstOffset;
     }
 
-    /// One past the last offset.
+    /// Returns the offset after the extent's last message.
     long end() {
         return end;
     }
@@ -62,7 +63,7 @@ final class KeptExtent {
         return firstOffset <= queueOffset && queueOffset < end;
     }
 
-    /// Adds entries from this offset on, at most `maxCount`.
+    /// Adds up to `maxCount` entries, starting at `queueOffset`, to `found`.
     void read(long queueOffset, int maxCount, List<QueueEntry> found) throws IOException {
         int wanted = (int) Math.min(maxCount, end() - queueOffset);
         if (wanted > 0) file.entries(line.firstEntry() + queueOffset - line.firstOffset(), queueOffset, wanted, found);
@@ -74,11 +75,11 @@ final class KeptExtent {
         return found.getFirst();
     }
 
-    /// Where a position of the log divides an extent: messages before the offset `low` lie below it, those from `high`
-    /// on at or above it. The two differ only where damaged entries are in between.
+    /// The offsets at which a log position divides an extent: messages before `low` are below the position, and
+    /// messages from `high` on are at or above it. The two differ only if the entries between them are corrupt.
     record Boundary(long low, long high) {}
 
-    /// Searches the index. `damaged` receives the first failure.
+    /// Finds the offsets at which `position` divides this extent. `damaged` receives the first read failure.
     Boundary boundary(long position, Consumer<IOException> damaged) {
         if (file.from() >= position) return new Boundary(firstOffset, firstOffset);
         if (file.to() <= position) return new Boundary(end, end);
@@ -91,7 +92,8 @@ final class KeptExtent {
         }
     }
 
-    /// The first offset whose record lies at or above `position`; the extent's end if there is none. Fails at damage.
+    /// Returns the first offset whose record is at or above `position`, or the extent's end if there is none.
+    /// Throws on a corrupt entry.
     long firstAtOrAbove(long position) throws IOException {
         long low = firstOffset;
         long high = end;
@@ -129,7 +131,8 @@ final class KeptExtent {
 
     private record Probe(long queueOffset, long record) {}
 
-    /// The first sound one of `count` entries from this offset on, upwards or downwards.
+    /// Returns the first intact entry among `count` entries, starting at `queueOffset` and moving in `direction` (1
+    /// or -1).
     private Optional<Probe> nextSound(long queueOffset, int direction, long count) {
         for (long i = 0; i < Math.min(count, MAX_SKIPPED); i++) {
             long offset = queueOffset + i * direction;
@@ -142,18 +145,20 @@ final class KeptExtent {
         return Optional.empty();
     }
 
-    /// Forgets messages whose record lies at or above `position`: another extent has them. Those that may lie below
-    /// it stay.
+    /// Drops the messages at or above `position`, which another extent now holds. Corrupt entries that might be
+    /// below `position` are retained.
     void cutTo(long position, Consumer<IOException> damaged) {
         end = boundary(position, damaged).high;
     }
 
-    /// Forgets messages whose record lies below `position`: another extent has them. Those that may lie above it stay.
+    /// Drops the messages below `position`, which another extent now holds. Corrupt entries that might be above
+    /// `position` are retained.
     void cutBelow(long position, Consumer<IOException> damaged) {
         firstOffset = boundary(position, damaged).low;
     }
 
-    /// Forgets the offsets that an extent in another range of the log has, and those beyond it.
+    /// Trims this extent so that it lies entirely before or after `other`, an extent from a different range of the
+    /// log.
     void yieldTo(KeptExtent other) {
         if (other.file.from() < file.from()) firstOffset = Math.clamp(other.end, firstOffset, end);
         else end = Math.clamp(other.firstOffset, firstOffset, end);

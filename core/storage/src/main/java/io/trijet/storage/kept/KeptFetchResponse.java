@@ -5,14 +5,15 @@ import java.lang.foreign.MemorySegment;
 
 /// The response to a member that has kept messages up to a `KeptPoint` and requests those that follow.
 public sealed interface KeptFetchResponse {
-    /// Bytes of the next file, from `offset` on. `file` names it among those of the member that answers; it has
-    /// `total`.
+    /// A chunk of the next file, starting at `offset`. `file` is the file's number on the responder, and `total` is
+    /// its size.
     record Piece(long file, long total, long offset, MemorySegment bytes) implements KeptFetchResponse {}
 
-    /// There is nothing more: what is not kept below `end` need not be. 0 if this member does not know that, or not
-    /// yet.
+    /// No files remain: the requester has every message below `end` that must be kept. `end` is 0 if the responder
+    /// cannot confirm this, or not yet.
     record Whole(long end) implements KeptFetchResponse {}
 
-    /// What the asking member has is not known here: it may be of another log, and must be begun anew.
+    /// The responder does not recognize the requester's last record. The requester's files may belong to a
+    /// different log, so it must fetch everything again.
     record Unknown() implements KeptFetchResponse {}
 }

@@ -51,7 +51,7 @@ final class KeptFile {
 
     static final int PLACE_BYTES = 16;
 
-    /// Places that are read, and remembered, together.
+    /// The number of record locations (places) that are read and cached together.
     private static final Tunable BLOCK_PLACES = new Tunable("KeptFile.BLOCK_PLACES", 256, 1);
 
     private final Disk disk;
@@ -59,17 +59,18 @@ final class KeptFile {
     private final KeptShape shape;
 
     private final Tuning tuning;
-    /// Bytes of the whole file that this one lacks: its records, or none.
+    /// The number of bytes omitted from the local file: the size of the records if they are archived, and otherwise
+    /// 0.
     private final long absentBytes;
 
     private final List<KeptExtent> extents = new ArrayList<>();
-    /// Records below are in another file.
+    /// The start of the log range that this file serves. Earlier records are in another file.
     private long from;
-    /// Records from here on are in another file.
+    /// The exclusive end of the log range that this file serves. Later records are in another file.
     private long to;
-    /// Null while closed.
+    /// The file handle; null while the file is closed.
     private @Nullable DiskFile open;
-    /// The places that were read last, from the one with this number on.
+    /// The most recently read block of record locations. `blockFirst` is the index of its first record.
     private MemorySegment block = MemorySegment.ofArray(new byte[0]);
 
     private long blockFirst;
@@ -87,14 +88,14 @@ final class KeptFile {
         for (var line : lines) extents.add(new KeptExtent(this, line));
     }
 
-    /// The frame of a file that `open` rejects; empty if both are damaged.
+    /// Reads only the frame, for a file that `open` rejects. Returns empty if both copies of the frame are corrupt.
     static Optional<KeptShape> frame(Disk disk, String name) throws IOException {
         try (var file = disk.open(name)) {
             return frame(file, 0).or(() -> lastFrame(file));
         }
     }
 
-    /// Opens a file. Empty if both frames or both tables are damaged.
+    /// Opens a file. Returns empty if both frames or both tables are damaged.
     static Optional<KeptFile> open(Disk disk, String name, Tuning tuning) throws IOException {
         try (var file = disk.open(name)) {
             long size = file.size();
@@ -152,12 +153,12 @@ final class KeptFile {
         return name;
     }
 
-    /// Its name within the shard's directory, for operators.
+    /// Returns the path relative to the shard's directory, for messages to operators.
     String path() {
         return KeptMessages.DIRECTORY + "/" + name;
     }
 
-    /// Its number, from its name: younger files have higher ones.
+    /// Returns the sequence number in the file's name. Newer files have higher numbers.
     long sequence() {
         return Long.parseLong(name);
     }
@@ -178,17 +179,17 @@ final class KeptFile {
         return to;
     }
 
-    /// Of the file that is here.
+    /// Returns the size of the local file, which excludes archived records.
     long bytes() {
         return shape.fileBytes() - absentBytes;
     }
 
-    /// True if its records are in the archive only.
+    /// Returns true if the file's records are only in the archive.
     boolean isArchived() {
         return absentBytes > 0;
     }
 
-    /// True if other files have a part of its range.
+    /// Returns true if other files have superseded part of this file's range.
     boolean isCut() {
         return from != shape.from() || to != shape.to();
     }
@@ -209,7 +210,7 @@ final class KeptFile {
         return extents;
     }
 
-    /// The same file once more, to be cut differently.
+    /// Returns a second instance for the same file on disk, whose range can be trimmed independently.
     KeptFile copy() {
         var copy = new KeptFile(disk, name, shape, absentBytes, List.of(), tuning);
         copy.from = from;
@@ -218,13 +219,13 @@ final class KeptFile {
         return copy;
     }
 
-    /// Leaves records at and above `position` to another file.
+    /// Trims the range to end at `position`, because another file holds the later records.
     void cutTo(long position, Consumer<IOException> damaged) {
         for (var extent : extents) extent.cutTo(position, damaged);
         to = position;
     }
 
-    /// Leaves records below `position` to another file.
+    /// Trims the range to start at `position`, because another file holds the earlier records.
     void cutBelow(long position, Consumer<IOException> damaged) {
         for (var extent : extents) extent.cutBelow(position, damaged);
         from = position;
@@ -254,12 +255,13 @@ final class KeptFile {
         }
     }
 
-    /// Reads some of the file's own bytes, as they are.
+    /// Reads raw bytes of the local file, without verifying them.
     void read(long offset, MemorySegment target) throws IOException {
         file().read(offset, target);
     }
 
-    /// Fails if the next start would not find the file, or not with the size that its frames state.
+    /// Throws if the file is missing or its size does not match its frames, so that the next startup could not open
+    /// it.
     void checkSize() throws IOException {
         if (!disk.exists(name)) throw new IOException("it does not exist");
         long size = file().size();
@@ -270,12 +272,12 @@ final class KeptFile {
         return read(file(), offset - absentBytes, bytes);
     }
 
-    /// Position of the last record; -1 if there is none.
+    /// Returns the position of the last record; -1 if there is none.
     long lastRecord() throws IOException {
         return shape.places() == 0 ? -1 : place(shape.places() - 1, 0);
     }
 
-    /// The record that has the byte at `position`, checked. `archive` has it if this file does not.
+    /// Reads and verifies the record that contains `position`, from `archive` if the file's records are archived.
     MemorySegment record(long position, ArchivedRecords archive) throws CorruptRecordException {
         try {
             long place = placeOf(position);
@@ -302,8 +304,9 @@ final class KeptFile {
         throw new CorruptRecordException(position, "it is not among the kept records");
     }
 
-    /// False if no record here has the byte at `position`. Places have no checksum, so that is believed only if the
-    /// records on both sides are where their places say, or are archived. In doubt: true, and reading it fails.
+    /// Returns false if no record of this file contains `position`. Record locations have no checksum, so a miss is
+    /// trusted only if the headers of both neighbouring records confirm their locations, or the records are
+    /// archived. If in doubt, returns true, and the subsequent read fails.
     boolean mayHold(long position) {
         try {
             long place = placeOf(position);
@@ -314,13 +317,14 @@ final class KeptFile {
         }
     }
 
-    /// Size of the record with this number, as the places have it.
+    /// Returns the size of the record with this index, computed from the stored locations.
     private long span(long number) throws IOException {
         long end = number + 1 < shape.places() ? place(number + 1, Long.BYTES) : shape.dataBytes();
         return end - place(number, Long.BYTES);
     }
 
-    /// True if the header of the record with this number agrees with its place, or if there is no such record.
+    /// Returns true if the header of the record with this index matches its stored location, or if there is no such
+    /// record.
     private boolean isConfirmed(long number) throws IOException {
         if (number < 0 || number >= shape.places()) return true;
         long at = place(number, Long.BYTES);
@@ -330,7 +334,7 @@ final class KeptFile {
                 && RecordLayout.aligned(RecordLayout.length(header, 0)) == span(number);
     }
 
-    /// Number of the last record that begins at or before `position`; -1 if there is none.
+    /// Returns the index of the last record that starts at or before `position`, or -1 if there is none.
     private long placeOf(long position) throws IOException {
         boolean isInBlock = block.byteSize() > 0
                 && block.get(LONG, 0) <= position
@@ -369,7 +373,8 @@ final class KeptFile {
         blockFirst = first;
     }
 
-    /// A field of a record's place.
+    /// Returns one field of a record's stored location: the log position (`field` 0) or the data offset (`field`
+    /// 8).
     private long place(long number, int field) throws IOException {
         boolean isInBlock = number >= blockFirst && number < blockFirst + block.byteSize() / PLACE_BYTES;
         if (isInBlock) return block.get(LONG, (number - blockFirst) * PLACE_BYTES + field);
@@ -377,7 +382,8 @@ final class KeptFile {
                 .get(LONG, 0);
     }
 
-    /// Positions of the last records below `below` that may have a key with this hash, the last first.
+    /// Returns the positions of up to `max` records before `below` that may have a key with this hash, newest
+    /// first.
     List<Long> recordsWithKey(long hash, long below, int max) throws IOException {
         var found = new ArrayList<Long>();
         if (!shape.hasKeys()) return found;
@@ -391,7 +397,7 @@ final class KeptFile {
         return found;
     }
 
-    /// Adds `count` entries of a queue to `found`, from the one with the number `first` on, whose offset is
+    /// Adds `count` entries of a queue to `found`, starting with the entry at index `first`, whose offset is
     /// `queueOffset`.
     void entries(long first, long queueOffset, int count, List<QueueEntry> found) throws IOException {
         MemorySegment entries;

@@ -10,15 +10,15 @@ import java.util.List;
 public final class KeptInspection {
     private KeptInspection() {}
 
-    /// `damage` has one sentence for each file that is damaged or missing, oldest first.
+    /// The result of a check. `damage` has one sentence for each file that is damaged or missing, oldest first.
     public record Report(int fileCount, List<String> damage) {
         public Report {
             damage = List.copyOf(damage);
         }
     }
 
-    /// Reads every byte of the files with these numbers in a shard's directory. Of a file whose records are archived
-    /// only the frames and tables are checked.
+    /// Reads every byte of the files with these numbers in a shard's directory. For a file whose records are
+    /// archived, only the frames and tables are checked.
     public static Report verify(Disk shard, List<Long> numbers) throws IOException {
         var damage = new ArrayList<String>();
         for (long number : numbers) {

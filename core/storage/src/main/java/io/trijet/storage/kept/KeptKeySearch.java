@@ -17,7 +17,7 @@ import java.util.TreeMap;
 ///
 /// Owned by the shard's lane.
 final class KeptKeySearch implements OlderKeys {
-    /// One step reads at most so many.
+    /// The maximum number of records read in one step.
     private static final Tunable STEP_RECORDS = new Tunable("KeptKeySearch.STEP_RECORDS", 16, 1);
 
     private final KeptMessages kept;
@@ -28,7 +28,7 @@ final class KeptKeySearch implements OlderKeys {
         this.kept = kept;
     }
 
-    /// Looks at one file, or at a part of it if many messages have the key.
+    /// Searches one file, or only a part of it if many messages have the key.
     @Override
     public long find(KeyIndex.Query query, long below, List<KeyIndex.Hit> found) throws CorruptRecordException {
         var next = kept.lastBelow(below);
@@ -42,7 +42,7 @@ final class KeptKeySearch implements OlderKeys {
             try {
                 add(query, record, here);
             } catch (ArchivedRecordException e) {
-                // The others are fetched at the same time.
+                // Continue, so that the remaining records are fetched concurrently.
                 if (archived == null || !e.isOnItsWay()) archived = e;
             }
         }
@@ -61,9 +61,9 @@ final class KeptKeySearch implements OlderKeys {
         }
     }
 
-    /// Adds the record's messages with this key.
+    /// Adds the record's messages that match the query to `found`.
     private void add(KeyIndex.Query query, long record, List<KeyIndex.Hit> found) throws CorruptRecordException {
-        // It has expired, and may be damaged for good.
+        // Skip an expired record, which may be corrupt and never be repaired.
         if (record < query.startPosition()) return;
         var bytes = kept.record(record);
         var reader = RecordReader.trusting(bytes, record);

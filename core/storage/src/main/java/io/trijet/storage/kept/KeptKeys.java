@@ -18,7 +18,7 @@ import java.util.List;
 ///
 /// A search reads the list of blocks, and usually a single block.
 final class KeptKeys {
-    /// Keys of a block.
+    /// The number of keys per block.
     static final int BLOCK = 2048;
 
     static final int ROW_BYTES = Long.BYTES + Integer.BYTES;
@@ -26,7 +26,7 @@ final class KeptKeys {
     private static final int PLACE_BITS = 24;
     private static final int UNUSED_HASH_BITS = 25;
 
-    /// Reads bytes of the file, or fails.
+    /// Reads a byte range of the file.
     interface Source {
         MemorySegment read(long position, long bytes) throws IOException;
     }
@@ -35,7 +35,7 @@ final class KeptKeys {
     private final long at;
     private final int count;
 
-    /// So many keys, which the source has from `at` on.
+    /// Creates a reader of `count` keys that start at offset `at` in `source`.
     KeptKeys(Source source, long at, int count) {
         this.source = source;
         this.at = at;
@@ -50,12 +50,12 @@ final class KeptKeys {
         return (count + BLOCK - 1) / BLOCK;
     }
 
-    /// Never negative, so that the order of numbers is that of the hashes.
+    /// Packs a hash prefix and a record index into a key. Keys are never negative, so they sort by hash.
     static long key(long hash, int place) {
         return hash >>> UNUSED_HASH_BITS << PLACE_BITS | place;
     }
 
-    /// The places below `end` whose records may have a key with this hash, the last first, at most `max`.
+    /// Returns up to `max` indexes, below `end`, of records that may have a key with this hash, newest first.
     List<Integer> places(long hash, int end, int max) throws IOException {
         var found = new ArrayList<Integer>();
         if (count == 0) return found;
@@ -84,7 +84,7 @@ final class KeptKeys {
         return rows;
     }
 
-    /// The last block that begins with a smaller key; -1 if there is none.
+    /// Returns the index of the last block whose first key is less than `key`, or -1 if there is none.
     private static int lastRowBelow(MemorySegment rows, long key) {
         int low = -1;
         int high = (int) (rows.byteSize() / ROW_BYTES) - 1;

@@ -21,12 +21,12 @@ final class KeptKeysDraft {
     private final long[][] buckets = new long[BUCKETS][0];
     private final int[] counts = new int[BUCKETS];
     private int count;
-    /// Groups that have left.
+    /// The number of buckets that have been emitted.
     private int left;
 
     private final GrowingBytes rows = new GrowingBytes();
     private final CRC32C checksum = new CRC32C();
-    /// Of the block that is being filled; its checksum comes once it is full.
+    /// The directory row of the current block. Its checksum is set when the block is complete.
     private MemorySegment row = NOTHING;
 
     private int inBlock;
@@ -45,7 +45,7 @@ final class KeptKeysDraft {
         count++;
     }
 
-    /// The next keys in order; empty once all have been emitted.
+    /// Returns the next batch of sorted keys, or an empty segment once all have been emitted.
     MemorySegment next() {
         while (left < BUCKETS && counts[left] == 0) left++;
         if (left == BUCKETS) return NOTHING;
@@ -58,7 +58,7 @@ final class KeptKeysDraft {
         return bytes;
     }
 
-    /// Adds the first of these keys, as many as the block still takes. Returns how many.
+    /// Adds as many of `keys` as fit into the current block, and returns their number.
     private int addToBlock(long first, MemorySegment keys) {
         if (inBlock == 0) {
             row = rows.next(KeptKeys.ROW_BYTES);
@@ -77,7 +77,7 @@ final class KeptKeysDraft {
         inBlock = 0;
     }
 
-    /// What follows after all keys.
+    /// Returns the block directory and its checksum, which follow the keys in the file.
     MemorySegment blocks() {
         if (inBlock > 0) endBlock();
         var all = rows.bytes();

@@ -32,9 +32,9 @@ import java.util.function.ToLongFunction;
 public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
-    /// A file of this name says that something is missing in the others.
+    /// The name of the marker file that indicates that kept messages are missing.
     private static final String INCOMPLETE = "incomplete";
-    /// Above this number files are open only while they are read.
+    /// The maximum number of open files. Other files are reopened when they are read.
     private static final Tunable MAX_OPEN = new Tunable("KeptMessages.MAX_OPEN", 16, 1);
 
     private final StorageContext context;
@@ -50,7 +50,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private long bytes;
     private boolean isIncomplete;
     private ArchivedRecords archive = ArchivedRecords.NONE;
-    /// Files of which a part counts no longer are written again without it.
+    /// True if partly superseded files must be rewritten without the superseded part.
     private boolean areCutFilesWritten;
 
     private KeptMessages(StorageContext context, KeyReader keyReader) throws IOException {
@@ -63,12 +63,12 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         isIncomplete = disk.exists(INCOMPLETE);
     }
 
-    /// For files that are only given to others, or taken.
+    /// Opens the kept files without a key reader, which is sufficient for sending and receiving them.
     public static KeptMessages open(StorageContext context) throws IOException {
         return open(context, KeyReader.NONE);
     }
 
-    /// `keyReader` finds the keys by which messages can be searched.
+    /// Opens the kept files. `keyReader` extracts the keys by which messages can be searched.
     public static KeptMessages open(StorageContext context, KeyReader keyReader) throws IOException {
         var kept = new KeptMessages(context, keyReader);
         kept.openAll();
@@ -98,7 +98,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
                 || name.startsWith(PeerCopies.PREFIX);
     }
 
-    /// A power cut right after a repair may bring the damaged file back.
+    /// Deletes a file that cannot be opened if newer files cover its range, and otherwise throws. A damaged file
+    /// can reappear after a power failure right after its repair.
     private void deleteIfReplaced(String name) throws IOException {
         var shape = KeptFile.frame(disk, name);
         if (shape.isEmpty() || !isCoveredByYounger(shape.get(), name))
@@ -118,18 +119,20 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return true;
     }
 
-    /// Sets where the records are of which only the index is here. `isOpen`: more files are to be archived, each whole.
+    /// Sets the source of archived records. `isOpen` is true if more files will be archived; only untrimmed files
+    /// can be.
     void continueInto(ArchivedRecords records, boolean isOpen) {
         archive = records;
         areCutFilesWritten = isOpen;
     }
 
-    /// True while files must be fetched. The fetch continues after the last file, so nothing else may add one.
+    /// Returns true while files must be fetched from another replica. The fetch resumes after the last file, so
+    /// nothing else may add a file meanwhile.
     boolean isIncomplete() {
         return isIncomplete;
     }
 
-    /// Durable on return.
+    /// Creates or deletes the marker for missing kept messages. Durable on return.
     void markIncomplete(boolean now) throws IOException {
         if (now == isIncomplete) return;
         if (now) {
@@ -165,12 +168,12 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return peerCopies;
     }
 
-    /// The checksum of an archived file's index, if the archive is known to have the file.
+    /// Returns the checksum of an archived file's index, if the archive is known to have the file.
     OptionalInt indexChecksum(KeptFile file) {
         return file.isArchived() ? archive.indexChecksum(file) : OptionalInt.empty();
     }
 
-    /// Finds messages by queue and offset.
+    /// Returns the index that finds messages by queue and offset.
     public OlderMessages queues() {
         return queues;
     }
@@ -179,12 +182,12 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return files.isEmpty();
     }
 
-    /// Finds messages by key.
+    /// Returns the index that finds messages by key.
     public OlderKeys keys() {
         return new KeptKeySearch(this);
     }
 
-    /// The name of the next file, which sorts after all others.
+    /// Allocates the name of the next file, which sorts after all others.
     String nextName() {
         return String.format("%020d", nextSequence++);
     }
@@ -199,7 +202,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return files;
     }
 
-    /// A new file, which is durable. What it covers, from `from` on, counts no longer in the others.
+    /// Adds a new, durable file, which supersedes the other files within its range.
     void add(KeptFile file) throws IOException {
         add(file, file.from());
     }
@@ -218,7 +221,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         measure();
     }
 
-    /// Replicas end their files at different positions, so one of another replica may lie in the middle of this one.
+    /// Splits a file's range around `[from, to)`. Replicas end their files at different positions, so a received
+    /// file may lie in the middle of a local one.
     private void split(KeptFile file, long from, long to) {
         var rest = file.copy();
         file.cutTo(from, why -> unreadable(file, why));
@@ -232,7 +236,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         queues.add(file);
     }
 
-    /// If a power cut brings the file back it is deleted again. `isReplaced`: a younger file has its messages.
+    /// Removes a file, and deletes it unless another part of it is still listed. If it reappears after a power
+    /// failure, it is deleted again. `isReplaced` is true if a newer file holds its messages.
     private void remove(KeptFile file, boolean isReplaced) throws IOException {
         files.remove(file);
         open.remove(file);
@@ -244,7 +249,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         damage.deleted(file, isReplaced);
     }
 
-    /// Deletes files that have nothing any more that is served, as these starts of topics say. Returns how many.
+    /// Deletes the files that contain no served message according to the topic `starts`, and returns their number.
     public int deleteBelow(SortedMap<String, Long> starts) throws IOException {
         var gone = files.stream()
                 .filter(file -> !isServed(file, starts) && !(file.isArchived() && archive.isListed(file)))
@@ -253,7 +258,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return gone.size();
     }
 
-    /// An archived file is judged as a whole, as its object is deleted as a whole.
+    /// Returns true if the file may contain a served message according to the topic `starts`. For an archived file
+    /// the untrimmed range counts, because its object is deleted as a whole.
     static boolean isServed(KeptFile file, SortedMap<String, Long> starts) {
         long end = file.isArchived() ? file.shape().to() : file.to();
         return file.extents().stream().anyMatch(extent -> {
@@ -262,13 +268,14 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         });
     }
 
-    /// Nothing of these files is served.
+    /// Deletes files whose messages are no longer served.
     void delete(List<KeptFile> gone) throws IOException {
         for (var file : gone) remove(file, false);
         if (!gone.isEmpty()) measure();
     }
 
-    /// How far messages are kept here. Nothing, if the last one turns out to be damaged now.
+    /// Returns the point up to which this replica has kept messages, or `KeptPoint.NOTHING` if the last record
+    /// turns out to be corrupt.
     KeptPoint point() {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         long end = files.getLast().to();
@@ -284,19 +291,19 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         }
     }
 
-    /// Position of the file's last record; -1 if there is none.
+    /// Returns the position of the file's last record; -1 if there is none.
     long lastRecord(KeptFile file) throws IOException {
         use(file);
         return file.lastRecord();
     }
 
-    /// The file whose range has the position.
+    /// Returns the file whose range contains `position`.
     Optional<KeptFile> fileAt(long position) {
         int number = fileOf(position);
         return number < 0 ? Optional.empty() : Optional.of(files.get(number));
     }
 
-    /// True if the record there is in the archive, and cannot be read yet.
+    /// Returns true if the record at `position` is archived and cannot be read yet.
     boolean isAwaited(long position) {
         if (fileAt(position).filter(KeptFile::isArchived).isEmpty()) return false;
         try {
@@ -307,8 +314,9 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         }
     }
 
-    /// Bytes of a file for another member. A damaged file is sent, too: the receiver notices, and may need what is
-    /// sound in it. Empty for the damaged index of an archived file, which a receiver cannot always check.
+    /// Reads a chunk of a file to send to another replica. Damaged files are sent too: the receiver detects the
+    /// damage and may need the intact parts. Returns empty for the damaged index of an archived file, which a
+    /// receiver cannot always verify.
     Optional<MemorySegment> piece(KeptFile file, long offset, int maxBytes) {
         use(file);
         var piece = MemorySegment.ofArray(new byte[(int) Math.min(maxBytes, file.bytes() - offset)]);
@@ -317,7 +325,8 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
     }
 
-    /// Deletes everything, newest first, because a fetch after a crash continues from the last file. Durable on return.
+    /// Deletes all files, newest first, because a fetch after a crash continues from the last file. Durable on
+    /// return.
     void clear() throws IOException {
         while (!files.isEmpty()) {
             delete(List.of(files.getLast()));
@@ -325,7 +334,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         }
     }
 
-    /// How much of each file is served, of which the queues begin at these offsets.
+    /// Returns the usage of each file, for compaction. `minOffset` supplies the first served offset of each queue.
     List<KeptCompactionRule.Load> loads(ToLongFunction<QueueKey> minOffset) {
         var loads = new ArrayList<KeptCompactionRule.Load>(files.size());
         for (var file : files) {
@@ -345,7 +354,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return loads;
     }
 
-    /// Of the files that are here.
+    /// Returns the total size of the local files.
     public long bytes() {
         return bytes;
     }
@@ -388,26 +397,27 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         }
     }
 
-    /// With an archived file the fault may as well be the archive's, or the reader's: the scrubber finds out.
+    /// Handles a failed record read. For an archived file the cause may also be the archive or an invalid position,
+    /// so the scrubber decides whether the file is damaged.
     private void recordFailed(KeptFile file, long position, CorruptRecordException why) {
         if (why instanceof ArchivedRecordException archived && archived.isOnItsWay()) return;
         if (file.isArchived()) scrub.suspect(file);
         else if (file.mayHold(position)) unreadable(file, why);
     }
 
-    /// A reader has met damage in the file.
+    /// Marks the file as damaged after a read from it has failed.
     void unreadable(KeptFile file, IOException why) {
         context.meter().add(StorageMetric.KEPT_RECORDS_DAMAGED, 1);
         damage.found(file, String.valueOf(why.getMessage()));
     }
 
-    /// Number of the file whose range has the position; -1 if there is none.
+    /// Returns the index of the file whose range contains `position`, or -1 if there is none.
     private int fileOf(long position) {
         int number = lastFrom(position);
         return number >= 0 && position < files.get(number).to() ? number : -1;
     }
 
-    /// The last file that has records below the position, ready to be read.
+    /// Returns the last file that starts below `position`, ready for reading.
     Optional<KeptFile> lastBelow(long position) {
         int number = lastFrom(position - 1);
         if (number < 0) return Optional.empty();
@@ -415,7 +425,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return Optional.of(files.get(number));
     }
 
-    /// Number of the last file whose range begins at or below the position; -1 if there is none.
+    /// Returns the index of the last file that starts at or below `position`, or -1 if there is none.
     private int lastFrom(long position) {
         int low = -1;
         int high = files.size() - 1;
@@ -427,7 +437,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         return low;
     }
 
-    /// Closes the file that was opened first, if many are.
+    /// Registers a file that is about to be read. If too many files are open, closes the one that was opened first.
     void use(KeptFile file) {
         if (file.isOpen()) return;
         open.remove(file);

@@ -13,7 +13,7 @@ import java.util.Map;
 /// Finds kept messages by queue and offset, across files. Owned by the shard's lane.
 final class KeptQueues implements OlderMessages {
     private final KeptMessages kept;
-    /// Each list is ordered by first offset.
+    /// The extents of each queue, ordered by first offset.
     private final Map<QueueKey, ArrayList<KeptExtent>> extents = new HashMap<>();
 
     KeptQueues(KeptMessages kept) {
@@ -30,7 +30,8 @@ final class KeptQueues implements OlderMessages {
         }
     }
 
-    /// A file that was cut among damaged entries still claims all of them. Lookups need extents that do not overlap.
+    /// Trims the extents that overlap `exact`, because lookups need disjoint extents. Overlaps arise when a file is
+    /// trimmed among corrupt entries, all of which it retains.
     private void resolveOverlaps(List<KeptExtent> all, KeptExtent exact) {
         for (var other : all) if (other.file().isCut() && kept.damage().has(other.file())) other.yieldTo(exact);
     }
@@ -48,7 +49,8 @@ final class KeptQueues implements OlderMessages {
         return kept.isEmpty();
     }
 
-    /// Where the index is damaged at `start`, the queue begins with the damaged entries.
+    /// Returns the queue's first offset at or above the position `start`. If the entries around `start` are
+    /// corrupt, they are included.
     @Override
     public long firstOffset(QueueKey queue, long start) {
         for (var extent : extents.getOrDefault(queue, new ArrayList<>())) {
@@ -74,7 +76,8 @@ final class KeptQueues implements OlderMessages {
         return found;
     }
 
-    /// Continues `found`, which begins at `queueOffset`. False if it has come to an entry that cannot be read.
+    /// Appends the extent's next entries to `found`, whose first entry is at `queueOffset`. Returns false on
+    /// reaching an unreadable entry.
     private boolean read(KeptExtent extent, long queueOffset, int maxCount, List<QueueEntry> found) {
         kept.use(extent.file());
         try {
@@ -88,7 +91,7 @@ final class KeptQueues implements OlderMessages {
         }
     }
 
-    /// The last extent that begins at or before the offset; -1 if there is none.
+    /// Returns the index of the last extent that starts at or before `queueOffset`, or -1 if there is none.
     private static int extentOf(List<KeptExtent> all, long queueOffset) {
         int low = -1;
         int high = all.size() - 1;

@@ -27,7 +27,7 @@ public final class KeptRestore {
     /// A message of a kept file.
     private record Message(QueueKey queue, long queueOffset, QueueEntry entry) {}
 
-    /// Both disks are directories of a shard; the backup's is only read.
+    /// Prepares a restore from `backup` into `shard`. Both are shard directories, and `backup` is only read.
     public KeptRestore(Disk backup, Disk shard, KeyReader keyReader, Tuning tuning) throws IOException {
         this.tuning = tuning;
         this.backup = backup;
@@ -35,13 +35,13 @@ public final class KeptRestore {
         this.keyReader = keyReader;
     }
 
-    /// True if a file that was written has its messages in the archive only.
+    /// Returns true if the messages of any restored file are only in the archive.
     public boolean needsArchive() {
         return needsArchive;
     }
 
-    /// Replaces what the shard has by those of these files that its log `[start, end)` needs. Durable on return. A
-    /// `DamagedFileException` if one is missing or damaged.
+    /// Replaces the shard's kept files with those of the numbered backup files that a log spanning `[start, end)`
+    /// needs. Durable on return. Throws `DamagedFileException` if a file is missing or corrupt.
     public void write(List<Long> numbers, long start, long end) throws IOException {
         for (var name : target.names()) target.delete(name);
         for (long number : numbers) {
@@ -69,7 +69,8 @@ public final class KeptRestore {
         }
     }
 
-    /// Backups of earlier versions may have a file that is newer than their log.
+    /// Copies only the file's records below `position`. A backup by an earlier version may contain a file that
+    /// extends beyond its log.
     private void copyBelow(KeptFile file, long position) throws IOException {
         var draft = new KeptDraft(target, file.from(), keyReader, tuning);
         long record = -1;
@@ -82,7 +83,7 @@ public final class KeptRestore {
         }
         file.rest();
         while (draft.writeKeys()) {
-            // Until all are written.
+            // Each call writes one batch of keys.
         }
         try (var written = draft.end(position)) {
             written.fsync();
@@ -90,7 +91,7 @@ public final class KeptRestore {
         if (record >= 0) target.rename(KeptDraft.NAME, file.name());
     }
 
-    /// In the log's order.
+    /// Returns the file's messages below `position`, in log order.
     private static List<Message> messagesBelow(KeptFile file, long position) throws IOException {
         var messages = new ArrayList<Message>();
         for (var extent : file.extents()) {

@@ -17,16 +17,17 @@ import java.util.Map;
 ///
 /// Owned by the shard's lane.
 final class KeptScrub implements ScrubbedFiles {
-    /// A client can cast suspicion at will, with a message id that does not exist.
+    /// The minimum interval between urgent checks of one file. Any client can trigger one by requesting a
+    /// nonexistent message id.
     private static final long SUSPECT_EVERY_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Clock clock;
     private final KeptMessages kept;
     private final ArrayDeque<Scan> pass = new ArrayDeque<>();
     private final ArrayDeque<Scan> suspects = new ArrayDeque<>();
-    /// By file name: when it was last suspected.
+    /// The time at which each file was last reported as suspect, keyed by file name.
     private final Map<String, Long> suspectedNanos = new HashMap<>();
-    /// By file name: how far it was checked while other members read it.
+    /// The verification progress of each file that other replicas are fetching, keyed by file name.
     private final Map<String, KeptCheck> transfers = new HashMap<>();
 
     private Runnable whenSuspected = () -> {};
@@ -47,7 +48,7 @@ final class KeptScrub implements ScrubbedFiles {
         whenSuspected = listener;
     }
 
-    /// A read failed that may or may not be the fault of this file.
+    /// Schedules an urgent check of the file after a failed read that it may have caused.
     void suspect(KeptFile file) {
         var last = suspectedNanos.get(file.name());
         if (last != null && clock.nanos() - last < SUSPECT_EVERY_NANOS) return;
@@ -105,8 +106,8 @@ final class KeptScrub implements ScrubbedFiles {
                 .ifPresent(why -> kept.damage().found(file, why));
     }
 
-    /// These bytes of the file, from `offset` on, are about to be sent. Members read a file sequentially, so any
-    /// damage is known before its last piece is sent.
+    /// Verifies a chunk, starting at `offset`, that is about to be sent. Replicas fetch a file sequentially, so any
+    /// damage is known before its last chunk is sent.
     void sending(KeptFile file, long offset, MemorySegment bytes) {
         if (offset == 0) transfers.computeIfAbsent(file.name(), _ -> new KeptCheck(file.bytes()));
         var check = transfers.get(file.name());
@@ -115,7 +116,7 @@ final class KeptScrub implements ScrubbedFiles {
         if (check.isDone()) transfers.remove(file.name());
     }
 
-    /// The file is no longer listed.
+    /// Cancels all checks of a file that was removed.
     void forget(KeptFile file) {
         pass.removeIf(scan -> scan.file.equals(file));
         suspects.removeIf(scan -> scan.file.equals(file));

@@ -49,12 +49,12 @@ record KeptShape(
         return tableAt() + 2L * tableBytes + BYTES;
     }
 
-    /// Size of the file where it has its index only.
+    /// Returns the size of the file without its records, as it is stored locally after archiving.
     long indexFileBytes() {
         return fileBytes() - dataBytes;
     }
 
-    /// Where the index begins in a whole file.
+    /// Returns the offset at which the index starts in a file that includes its records.
     long keysAt() {
         return BYTES + dataBytes;
     }
@@ -87,17 +87,17 @@ record KeptShape(
         return frame;
     }
 
-    /// True if a file of this shape, whole or without its records, has this size.
+    /// Returns true if a file of this shape, whole or without its records, has this size.
     boolean fits(long bytes) {
         return fileBytes() == bytes || indexFileBytes() == bytes;
     }
 
-    /// Empty if the bytes are not the frame of a file of `fileBytes`.
+    /// Decodes a frame. Returns empty if it is corrupt or does not describe a file of `fileBytes`.
     static Optional<KeptShape> decode(MemorySegment frame, long fileBytes) {
         return decode(frame).filter(shape -> shape.fits(fileBytes));
     }
 
-    /// Empty if the bytes are not a sound frame.
+    /// Decodes a frame. Returns empty if it is corrupt.
     static Optional<KeptShape> decode(MemorySegment frame) {
         boolean isSound = frame.get(INT, 0) == MAGIC && frame.get(INT, CRC) == KeptFile.checksum(frame.asSlice(FROM));
         if (!isSound) return Optional.empty();

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 /// Finds the keys of stored messages, whose layout this module does not know.
 @FunctionalInterface
 public interface KeyReader {
-    /// For files that are only moved.
+    /// A reader that reports no keys, for files that are only transferred.
     KeyReader NONE = (_, _, _) -> {};
 
     /// Receives a key of the message at `position`, in the form that the key index uses.

@@ -31,12 +31,12 @@ import org.slf4j.LoggerFactory;
 public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MessageKeeper.class);
 
-    /// The lane copies for this long, and then does other work for at least `PAUSE_NANOS`.
+    /// The duration of one copy step, after which the lane does other work for at least `PAUSE_NANOS`.
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
 
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
 
-    /// While a file is damaged, so often it is seen whether its repair can go on.
+    /// The interval between repair attempts while a file is damaged.
     private static final long REPAIR_EVERY_NANOS = Duration.ofMillis(500).toNanos();
 
     private final StorageContext context;
@@ -45,33 +45,35 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private final KeptMessages kept;
     private final KeptCopy.Sizes sizes;
     private final Consumer<IOException> failed;
-    /// Null while nothing is copied.
+    /// The copy in progress; null if there is none.
     private @Nullable KeptCopy copying;
 
     private long keptTo;
-    /// The queues know of no topic: their state is on its way from a leader.
+    /// True while the consume queues are empty because their state is still being fetched from the leader.
     private boolean awaitsState;
 
-    /// What was copied before its time, for a new replica.
+    /// The messages that were copied ahead of retention for a new replica.
     private Shared shared = new Shared(0, Set.of());
 
-    /// The damaged file that `copying` writes again; null if it does something else.
+    /// The damaged file that `copying` is rewriting; null if no repair is in progress.
     private @Nullable KeptFile repairing;
 
-    /// Null while no file is damaged.
+    /// The timer of the next repair attempt; null if none is scheduled.
     private @Nullable Timer repairTimer;
-    /// A repair leaves out what is not served, so it waits until the shard has first deleted by that knowledge.
+    /// True once `deleteUnserved` has run with the current state. Repairs wait for this, because they also drop the
+    /// messages that are not served.
     private boolean mayRepair;
 
     private boolean isFullReported;
 
-    /// The first record of the log that could not be copied; -1 if there is none.
+    /// The position of the first log record that could not be copied; -1 if there is none.
     private long unreadable = -1;
 
-    /// Messages of these topics are kept up to here.
+    /// A set of topics whose messages have been copied up to the position `to`.
     private record Shared(long to, Set<String> topics) {}
 
-    /// `failed` is called once if the disk fails: the node must end.
+    /// Creates the keeper and connects the kept files to the log and the queues. `failed` is called once if the
+    /// disk fails: the node must then stop.
     public MessageKeeper(
             StorageContext context,
             CommitLog log,
@@ -91,13 +93,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         queues.continueInto(kept.queues());
     }
 
-    /// What the kept messages take on the disk.
+    /// Returns the disk space used by kept messages.
     public long keptBytes() {
         return kept.bytes();
     }
 
-    /// True if the log may be deleted below `position`. Otherwise what must be kept of it is being copied, and
-    /// `whenKept` runs once that is done, if it can be.
+    /// Returns true if the log may be deleted below `position`. Otherwise starts copying the messages that must be
+    /// kept, if possible, and runs `whenKept` when that copy succeeds.
     public boolean isKeptBelow(long position, Runnable whenKept) throws IOException {
         if (awaitsState || kept.isIncomplete()) return false;
         return position <= keptTo
@@ -107,7 +109,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 });
     }
 
-    /// Topics that begin at or below `position`.
+    /// Returns the topics whose own start is at or below `position`.
     private Set<String> topicsFrom(long position) {
         return queues.topicStarts().entrySet().stream()
                 .filter(start -> start.getValue() <= position)
@@ -115,7 +117,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /// True if there is nothing to copy.
+    /// Starts copying the topics' messages below `to`, unless another copy is in progress. Returns true if there is
+    /// nothing to copy.
     private boolean copy(Set<String> topics, long to, Runnable whenDone) throws IOException {
         if (topics.isEmpty()) return true;
         if (copying != null) return false;
@@ -134,9 +137,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return new KeptCopy.Sources(log, queues, kept, sizes);
     }
 
-    /// A topic that is kept longer begins where the log once did; others, if anywhere, further on. Which ones these
-    /// are is known once the record was read that lets the log begin there. Where a replica's log begins further
-    /// on, because it has the state of that position, only the member with the most recent log knows.
+    /// Returns true if the messages to keep below `position` are in kept files, and otherwise starts copying them
+    /// if possible.
+    ///
+    /// A topic with a longer retention starts at or below the log's start; other topics start later or have no
+    /// start of their own. The topics to keep are therefore known once the `LOG_START` record for `position` is
+    /// indexed. If the requester's log starts later because it installed a snapshot, only the replica with the most
+    /// recent log (`isCurrent`) knows them.
     @Override
     public boolean isSharedBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;
@@ -159,14 +166,15 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return unreadable < log.startPosition() ? Optional.empty() : Optional.of(unreadable);
     }
 
-    /// Nothing is copied or deleted until the queues know which topics are kept.
+    /// Suspends copying and deletion until the consume queues know which topics are kept.
     public void awaitState() {
         drop();
         awaitsState = true;
         mayRepair = false;
     }
 
-    /// The log or the queues are not what they were: what is being copied is void.
+    /// Aborts the copy in progress and ends `awaitState`, after the log or the consume queues were truncated or
+    /// replaced.
     public void forget() {
         awaitsState = false;
         mayRepair = false;
@@ -187,7 +195,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         }
     }
 
-    /// Deletes files of which nothing is served any more.
+    /// Deletes the files that no longer contain any served message.
     public void deleteUnserved() throws IOException {
         if (!knowsTopics()) return;
         mayRepair = true;
@@ -196,7 +204,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         if (count > 0) LOG.info("files of kept messages deleted count={}", count);
     }
 
-    /// False while the state is on its way from a leader, or files from any member.
+    /// Returns true if the topics to keep are known: no state or kept files are being fetched, and the log's start
+    /// is indexed.
     private boolean knowsTopics() {
         return !awaitsState && !kept.isIncomplete() && queues.logStart() >= log.startPosition();
     }
@@ -217,14 +226,14 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// Rewrites a damaged file from its intact parts and from the copies of other replicas.
     private void repair() throws IOException {
         if (copying != null || !mayRepair || !knowsTopics()) return;
-        // A file from another member may reach further than the queues, which say what is copied.
+        // A file from another replica may extend beyond the consume queues, which determine the messages to copy.
         var damaged = kept.damage().nextToRewrite(queues.position());
         if (damaged.isEmpty()) return;
         repairing = damaged.get();
         rewrite(List.of(damaged.get()));
     }
 
-    /// Writes files again that take more room than they need. To be called when the log has nothing to delete: that
+    /// Rewrites files that waste space. Call it only when no log segments are due for deletion, because deletion
     /// would have to wait.
     public void compact() throws IOException {
         if (copying != null || kept.isEmpty() || !knowsTopics()) return;
@@ -277,7 +286,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         }
     }
 
-    /// Until the next time: by then a record of the log may have been repaired, or have come in another's file.
+    /// Aborts the copy at a corrupt record. By the next attempt, the record may have been repaired or received in
+    /// another replica's file.
     private void putOff(CorruptRecordException damage) {
         if (repairing != null) {
             LOG.warn(
@@ -286,7 +296,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                     damage.getMessage());
             kept.damage().stall(repairing);
         }
-        // Damage in a kept file was recorded where it was read.
+        // Handle only damage in the log: damage in a kept file was already recorded by the failed read.
         if (!(damage instanceof ArchivedRecordException) && damage.position() >= log.startPosition()) {
             LOG.warn(
                     "log deletion is paused until a damaged record can be copied to kept/;"
@@ -317,7 +327,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                         Fsynced.then(
                                 () -> {
                                     if (copying == copy) named(copy, name, whenDone);
-                                    // Otherwise it would lie unchecked until the next start, and count then.
+                                    // An aborted copy's file would otherwise stay unchecked and be loaded at the
+                                    // next startup.
                                     else kept.disk().delete(name);
                                 },
                                 failed));

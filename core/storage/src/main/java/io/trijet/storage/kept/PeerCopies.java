@@ -19,7 +19,7 @@ import java.util.Optional;
 ///
 /// Owned by the shard's lane.
 final class PeerCopies {
-    /// Their names begin so.
+    /// The prefix of the copies' file names.
     static final String PREFIX = "peer-";
 
     private final Disk disk;
@@ -29,7 +29,7 @@ final class PeerCopies {
         this.disk = disk;
     }
 
-    /// Takes over the file with this name, unless it cannot be opened.
+    /// Renames the given file and adds it as a copy. Deletes it if it cannot be opened.
     void add(String name) throws IOException {
         var own = PREFIX + copies.size();
         disk.rename(name, own);
@@ -43,7 +43,7 @@ final class PeerCopies {
         copies.clear();
     }
 
-    /// The record that has the byte at `position`, checked.
+    /// Returns the verified record that contains `position`, from the first copy in which it is intact.
     Optional<MemorySegment> record(long position) {
         for (var copy : copies) {
             if (position < copy.from() || position >= copy.to()) continue;
@@ -53,7 +53,7 @@ final class PeerCopies {
         return Optional.empty();
     }
 
-    /// The entry that `damaged` has at this offset of the queue, checked.
+    /// Returns a verified replacement for the entry of `damaged` at the given queue offset, if a copy has one.
     Optional<QueueEntry> entry(KeptFile damaged, QueueKey queue, long queueOffset) {
         var shape = damaged.shape();
         for (var copy : copies) {
@@ -72,7 +72,7 @@ final class PeerCopies {
         T read() throws IOException;
     }
 
-    /// Empty if this copy is damaged there, too.
+    /// Reads from a copy and then closes it. Returns empty if the requested data is corrupt in this copy too.
     private static <T> Optional<T> read(KeptFile copy, Reading<T> reading) {
         try {
             return Optional.of(reading.read());

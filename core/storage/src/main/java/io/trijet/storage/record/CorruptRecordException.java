@@ -14,7 +14,7 @@ public class CorruptRecordException extends IOException {
         this.position = position;
     }
 
-    /// Start of the bad record.
+    /// Returns the position of the corrupt record.
     public long position() {
         return position;
     }

@@ -16,7 +16,8 @@ public final class RecordCheck {
         return header(bytes, offset, bytes.byteSize() - offset, position);
     }
 
-    /// Like `structure`, for `room` bytes after `offset`, of which `bytes` has at least a header.
+    /// Checks a record like `structure`, from its header alone. `room` is the number of bytes available after
+    /// `offset`; `bytes` need only contain the header.
     public static Optional<String> header(MemorySegment bytes, long offset, long room, long position) {
         if (room < RecordLayout.HEADER_BYTES) return Optional.of("only " + room + " bytes are left for a header");
         int length = RecordLayout.length(bytes, offset);
@@ -31,7 +32,7 @@ public final class RecordCheck {
         return Optional.empty();
     }
 
-    /// The message for a record whose checksum is wrong.
+    /// Returns the error message for a checksum mismatch.
     public static String wrongChecksum(int stored, int computed) {
         return "checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed";
     }

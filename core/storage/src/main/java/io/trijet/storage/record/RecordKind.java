@@ -9,19 +9,20 @@ public enum RecordKind {
     MESSAGES(1),
     /// First record of a leader's term, without payload.
     TERM_OPENING(2),
-    /// A change of broker state: topic, shard, offsets, locks. The broker knows the payload.
+    /// A change of broker state: topic, shard, offsets, locks. The broker defines the payload.
     STATE(3),
     /// The oldest position that the log still needs: replicas may delete below it. Payload: the position, 8
     /// bytes.
     LOG_START(4),
     /// Fills the rest of a segment.
     PADDING(5),
-    /// Which data directories vote and count (`raft`). The replication module knows the payload.
-    VOTERS(6),
-    /// Which members vote (`raft`), once that was changed. The replication module knows the payload.
-    CONFIGURATION(7),
-    /// From where on the messages of topics are served that have a retention of their own. The broker knows the
+    /// The data directories that vote and count toward the quorum (`raft`). The replication module defines the
     /// payload.
+    VOTERS(6),
+    /// A changed voting configuration (`raft`). The replication module defines the payload.
+    CONFIGURATION(7),
+    /// The start positions of topics that have their own retention; earlier messages are not served. The broker
+    /// defines the payload.
     TOPIC_START(8);
 
     private static final RecordKind[] ALL = values();
@@ -36,7 +37,7 @@ public enum RecordKind {
         return code;
     }
 
-    /// The kind with this code; empty if only a later version knows it.
+    /// Returns the kind with this code; empty if only a later version knows it.
     public static Optional<RecordKind> of(int code) {
         boolean known = code >= 1 && code <= ALL.length;
         return known ? Optional.of(ALL[code - 1]) : Optional.empty();

@@ -26,7 +26,8 @@ public final class RecordLayout {
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     static final ValueLayout.OfByte BYTE = ValueLayout.JAVA_BYTE;
 
-    /// The checksum covers the header's first bytes, then everything from here on.
+    /// The number of header bytes before the checksum field. The checksum covers them and everything from
+    /// `AFTER_CRC` on.
     public static final int BEFORE_CRC_BYTES = 4;
 
     public static final int AFTER_CRC = 8;
@@ -41,48 +42,49 @@ public final class RecordLayout {
 
     private RecordLayout() {}
 
-    /// Size in the log of a record with such a payload.
+    /// Returns the size in the log of a record with the given payload size.
     public static long sizeOf(long payloadBytes) {
         return aligned(HEADER_BYTES + payloadBytes);
     }
 
-    /// The next multiple of the alignment.
+    /// Rounds `bytes` up to a multiple of the alignment.
     public static long aligned(long bytes) {
         return (bytes + ALIGNMENT - 1) & -ALIGNMENT;
     }
 
-    /// Length of header and payload of the record at `offset`, without the zeros after it. Not checked.
+    /// Returns the unvalidated length field of the record at `offset`: header plus payload, without alignment
+    /// padding.
     public static int length(MemorySegment bytes, long offset) {
         return bytes.get(INT, offset + LENGTH);
     }
 
-    /// The checksum in the header of the record at `offset`.
+    /// Returns the checksum in the header of the record at `offset`.
     public static int crc(MemorySegment bytes, long offset) {
         return bytes.get(INT, offset + CRC);
     }
 
-    /// The previous record's checksum, from the header of the record at `offset`.
+    /// Returns the previous record's checksum, from the header of the record at `offset`.
     public static int previous(MemorySegment bytes, long offset) {
         return bytes.get(INT, offset + PREVIOUS);
     }
 
-    /// Code of the record's kind.
+    /// Returns the code of the record's kind.
     public static int kind(MemorySegment bytes, long offset) {
         return bytes.get(BYTE, offset + KIND);
     }
 
-    /// The record's position in the log, from its header.
+    /// Returns the record's position in the log, from its header.
     public static long position(MemorySegment bytes, long offset) {
         return bytes.get(LONG, offset + POSITION);
     }
 
-    /// Term in which the record was first appended.
+    /// Returns the term in which the record was first appended.
     public static long term(MemorySegment bytes, long offset) {
         return bytes.get(LONG, offset + TERM);
     }
 
-    /// Like the other `checksum`, without allocating: `scratch` and `buffer` (a view of the same bytes as the
-    /// record's segment) are reused from call to call.
+    /// Computes a record's checksum without allocating. The caller reuses `scratch` and `buffer`, a view of the
+    /// memory that holds the record.
     static int checksum(CRC32C scratch, ByteBuffer buffer, int offset, int size) {
         scratch.reset();
         scratch.update(buffer.limit(offset + BEFORE_CRC_BYTES).position(offset));

@@ -35,18 +35,18 @@ public final class RecordReader {
         this.verify = verify;
     }
 
-    /// For bytes that this process wrote or has checked before.
+    /// Returns a reader that skips checksums, for bytes that this process wrote or has already verified.
     public static RecordReader trusting(MemorySegment bytes, long position) {
         return new RecordReader(bytes, position, false);
     }
 
-    /// For bytes from a disk or another member.
+    /// Returns a reader that verifies checksums and the record chain, for bytes from a disk or another member.
     public static RecordReader verifying(MemorySegment bytes, long position) {
         return new RecordReader(bytes, position, true);
     }
 
-    /// Moves to the next record; false at the end of the bytes. Throws if the next bytes are not a whole,
-    /// sound record, and then stays at the current one.
+    /// Advances to the next record, or returns false at the end. Throws without advancing if the next record is
+    /// incomplete or corrupt.
     public boolean next() throws CorruptRecordException {
         if (next == bytes.byteSize()) return false;
         var fault = RecordCheck.structure(bytes, next, base + next);
@@ -75,17 +75,17 @@ public final class RecordReader {
         return RecordLayout.term(bytes, offset);
     }
 
-    /// Position of the record in the log.
+    /// Returns the position of the record in the log.
     public long position() {
         return base + offset;
     }
 
-    /// Position after the record.
+    /// Returns the position after the record.
     public long end() {
         return base + next;
     }
 
-    /// Size of the record in the log, header and alignment included.
+    /// Returns the size of the record in the log, header and alignment included.
     public long size() {
         return RecordLayout.aligned(RecordLayout.length(bytes, offset));
     }
@@ -94,17 +94,17 @@ public final class RecordReader {
         return RecordLayout.crc(bytes, offset);
     }
 
-    /// The checksum of the record before.
+    /// Returns the checksum of the preceding record.
     public int previous() {
         return RecordLayout.previous(bytes, offset);
     }
 
-    /// Position of the payload's first byte, from which a message's physical offset is computed.
+    /// Returns the position of the payload's first byte, from which a message's physical offset is computed.
     public long payloadPosition() {
         return position() + RecordLayout.PAYLOAD;
     }
 
-    /// The payload, valid as long as the bytes passed in.
+    /// Returns the payload as a slice of the reader's input, with the same lifetime.
     public MemorySegment payload() {
         return bytes.asSlice(
                 offset + RecordLayout.PAYLOAD, RecordLayout.length(bytes, offset) - RecordLayout.HEADER_BYTES);
