@@ -21,7 +21,7 @@ final class Candidate implements RoleState {
         this.term = term;
         this.leaderIsGone = leaderIsGone;
         this.granted = MemberSet.of(member.self());
-        // A real vote takes a disk write, and after a promised majority it is worth waiting for.
+        // A real vote requires a disk write, which is worth waiting for once a majority has granted pre-votes.
         this.deadlineNanos = member.after(
                 isReal ? member.timeouts().election() : member.config().retry());
     }
@@ -54,7 +54,7 @@ final class Candidate implements RoleState {
         return granted.contains(other);
     }
 
-    /// Adds a granted vote. True if that makes a majority.
+    /// Records a granted vote, and returns true if the granted votes form a majority.
     boolean onYes(int from) {
         granted = granted.with(from);
         return isWon();
@@ -69,13 +69,13 @@ final class Candidate implements RoleState {
         else member.askAgain(this);
     }
 
-    /// The member voted for another candidate. The election may be split, so a long wait makes no sense.
+    /// Shortens the deadline after a rejected vote, because the election may be split.
     void onRejectedVote() {
         deadlineNanos = Math.min(deadlineNanos, member.after(member.timeouts().retry()));
     }
 
-    /// The request or its answer may be lost with the connection, so waits no longer than the shortest
-    /// timeout.
+    /// Shortens the deadline to the unscaled election timeout after a lost connection, because a vote request or
+    /// its response may have been lost with it.
     void onLost() {
         deadlineNanos = Math.min(deadlineNanos, member.after(member.config().election()));
     }

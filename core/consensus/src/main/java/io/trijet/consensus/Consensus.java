@@ -15,8 +15,8 @@ public final class Consensus {
     private final RaftMember member;
     private final VoteHandler voteHandler;
 
-    /// `configuration`, `hardState` and `committed` as saved, `last` as recovered. The preferred member starts
-    /// with a short timeout, so that it soon leads a new shard.
+    /// Creates the state machine from the saved `configuration`, `hardState` and `committed`, and the recovered log
+    /// end `last`. The preferred member starts with a short timeout, so that it soon leads a new shard.
     public Consensus(
             ConsensusConfig config,
             int self,
@@ -106,8 +106,8 @@ public final class Consensus {
             var hardState = new HardState(term, OptionalInt.empty());
             member.enter(hardState, OptionalInt.of(from), "member " + from + " leads");
         } else if (term < member.term()) {
-            // Otherwise a deposed leader without followers, which asks nobody for votes, would not learn of
-            // the newer term.
+            // Otherwise a deposed leader without followers, which requests no votes, would not learn of the newer
+            // term.
             member.send(from, new RaftMessage.Vote(member.term(), false));
         } else {
             onLeaderOfTermSeen(from);
@@ -147,10 +147,12 @@ public final class Consensus {
         if (!(member.roleState() instanceof Leader)) member.committedTo(position);
     }
 
-    /// As leader: the configuration to append now so that the members in `wanted` eventually become the voters.
-    /// Empty if no change is needed or none may be appended yet. Its `end` is the end of its record, which
-    /// `Event.Configured` reports. Any leader continues a change in progress, regardless of `wanted`. A leader that
-    /// is removed from the voters remains leader until another is elected, and should transfer leadership once its
+    /// Returns the configuration that the leader should append now so that the members in `wanted` eventually
+    /// become the voters. Empty if this member is not the leader, no change is needed, or none may be appended yet.
+    /// The driver sets its `end` to the end of its record, and reports it with `Event.Configured`.
+    ///
+    /// Any leader continues a change in progress, or reverts it if `wanted` is the old set. A leader that is
+    /// removed from the voters remains leader until another is elected, and should transfer leadership once its
     /// removal is committed.
     public Optional<VotingConfiguration> towards(MemberSet wanted) {
         return member.roleState() instanceof Leader leader ? leader.towards(wanted) : Optional.empty();
@@ -160,9 +162,9 @@ public final class Consensus {
         return member.configuration();
     }
 
-    /// The leader, if it was active shortly before the last step: this member if a majority has responded to it, or
-    /// the leader from which it has received a message. Timeouts may have grown, and a non-voter has none, so
-    /// `leader` can be long stale.
+    /// Returns the leader if it was active shortly before the last step: this member if a majority has responded to
+    /// it, or the leader from which it has received a message. In contrast, `leader` can be long stale, because
+    /// timeouts may have grown and a non-voter has none.
     public OptionalInt workingLeader() {
         long lastContactNanos = switch (member.roleState()) {
             case Follower follower -> follower.lastContactNanos();
@@ -174,12 +176,13 @@ public final class Consensus {
                 : OptionalInt.empty();
     }
 
-    /// True if no leadership has ended early lately and no member was silent for long.
+    /// Returns true if leadership is stable: recently no leader was replaced early, and no member was silent for
+    /// long.
     public boolean isCalm(long nowNanos) {
         return member.timeouts().isCalm(nowNanos);
     }
 
-    /// When the driver must next call `step` with `DeadlinePassed`; `Long.MAX_VALUE` if nothing is due.
+    /// Returns when the driver must next call `step` with `DeadlinePassed`; `Long.MAX_VALUE` if nothing is due.
     public long deadlineNanos() {
         return member.isFailed() ? Long.MAX_VALUE : member.roleState().deadlineNanos();
     }
@@ -192,7 +195,7 @@ public final class Consensus {
         return member.term();
     }
 
-    /// The leader of the current term if known; this member itself if it leads.
+    /// Returns the leader of the current term, which may be this member; empty if it is unknown.
     public OptionalInt leader() {
         return switch (member.roleState()) {
             case Follower follower -> follower.leader();

@@ -14,7 +14,7 @@ public record ConsensusConfig(
         Range election, Range retry, Range first, long lostLeaderNanos, long transferNanos, int maxReads) {
     private static final long MILLIS = 1_000_000;
 
-    /// A timeout is drawn at random from these bounds, both included.
+    /// The inclusive bounds from which a timeout is drawn at random.
     public record Range(long minNanos, long maxNanos) {
         public Range {
             if (minNanos < 1) throw new IllegalArgumentException("a timeout must be at least 1 ns, was " + minNanos);

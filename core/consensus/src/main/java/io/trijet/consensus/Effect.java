@@ -9,15 +9,15 @@ public sealed interface Effect {
     record Send(int to, RaftMessage message) implements Effect {}
 
     /// The role has changed. A new leader appends the record that opens its term and reports it with `Opened`.
-    /// `why` is for the log.
+    /// `why` is the reason, for logging.
     record ChangeRole(RaftRole role, long term, String why) implements Effect {}
 
-    /// As leader: the log is committed up to here. Always increases.
+    /// The leader's log is committed up to `position`, which always increases.
     record Commit(long position) implements Effect {}
 
     record ReadConfirmed(long token) implements Effect {}
 
-    /// This member is not the leader, or too many reads wait.
+    /// A read was rejected, because this member is not the leader or too many reads are pending.
     record ReadRejected(long token) implements Effect {}
 
     /// A leadership transfer began: accept no appends, so that the new leader can catch up.
@@ -26,6 +26,6 @@ public sealed interface Effect {
     /// A transfer was rejected or failed: accept appends again. A successful one is reported as `ChangeRole`.
     record Unfence(String why) implements Effect {}
 
-    /// An invariant is broken: the node must end. This member produces no further effects.
+    /// An invariant is violated, so the node must stop. This member produces no further effects.
     record Fail(String why) implements Effect {}
 }

@@ -12,12 +12,12 @@ import java.util.OptionalInt;
 /// The timeouts also double with each further consecutive term without a leader, which means that votes take longer
 /// than candidates wait for them, for example on a slow disk. Owned by `RaftMember`.
 final class ElectionTimeouts {
-    /// A shorter leadership ended early.
+    /// The minimum duration of a stable leadership. A leader that is replaced sooner counts as replaced early.
     static final long SOON_NANOS = 30_000_000_000L;
 
     private final ConsensusConfig config;
     private final TimeoutScale scale;
-    /// Terms in a row that ended without a known leader. The term of the start does not count.
+    /// The number of consecutive terms that ended without a known leader, excluding the term at startup.
     private int unledTerms = -1;
     private long ledSinceNanos;
     private long lastContactNanos;
@@ -32,13 +32,13 @@ final class ElectionTimeouts {
         this.scale = new TimeoutScale(config.maxElectionNanos());
     }
 
-    /// True if no leadership has ended early lately and no member was silent for long, so that leaders may be
-    /// moved for other reasons.
+    /// Returns true if leadership is stable enough for optional transfers: recently no leader was replaced early,
+    /// and no member was silent for long.
     boolean isCalm(long nowNanos) {
         return scale.factor() <= 2 && nowNanos >= restlessUntilNanos;
     }
 
-    /// Shortest election timeout at present: shorter silence has no consequence.
+    /// Returns the current minimum election timeout. A shorter silence has no consequence.
     long minNanos() {
         return scale.of(config.minElectionNanos());
     }
@@ -47,7 +47,7 @@ final class ElectionTimeouts {
         return scaled(config.election());
     }
 
-    /// The wait after a lost election, and while another member campaigns.
+    /// Returns the backoff that applies after a lost election, and while another member campaigns.
     ConsensusConfig.Range retry() {
         return scaled(config.retry());
     }
@@ -58,7 +58,7 @@ final class ElectionTimeouts {
                 : new ConsensusConfig.Range(scale.of(calm.minNanos()), scale.of(calm.maxNanos()));
     }
 
-    /// A leader of the current term is known from now on.
+    /// Records that the leader of the current term has become known.
     void leads(long nowNanos) {
         ledSinceNanos = nowNanos;
         lastContactNanos = nowNanos;
@@ -67,12 +67,13 @@ final class ElectionTimeouts {
         unledTerms = 0;
     }
 
-    /// The leader ends its leadership itself, not by silence.
+    /// Records that the current leadership ends deliberately, so that its end does not increase the timeouts.
     void excuse() {
         isExcused = true;
     }
 
-    /// Another term began, so `leader` no longer leads.
+    /// Called when a new term ends the leadership of `leader`. Doubles the timeouts if it was replaced early
+    /// because it was silent.
     void replaces(int leader, boolean wasSilent, long nowNanos) {
         if (isExcused || !wasSilent || nowNanos - ledSinceNanos >= SOON_NANOS) return;
         scale.mistake(nowNanos);
@@ -80,13 +81,15 @@ final class ElectionTimeouts {
         replaced = OptionalInt.of(leader);
     }
 
-    /// Another term began, and no leader of the last one is known. A single split vote is normal.
+    /// Called when a term ends without a known leader. Doubles the timeouts from the second consecutive such term
+    /// on, since a single split vote is normal.
     void nobodyLed(long nowNanos) {
         unledTerms++;
         if (unledTerms > 1) scale.mistake(nowNanos);
     }
 
-    /// The connection to the member broke. If it was the last leader, it was rightly replaced.
+    /// Called when the connection to `member` is lost. If it is the leader that was replaced early, the replacement
+    /// was justified, so the timeout increase is reverted.
     void lost(int member) {
         if (replaced.isEmpty() || replaced.getAsInt() != member) return;
         scale.takeBack();
@@ -94,7 +97,7 @@ final class ElectionTimeouts {
         replaced = OptionalInt.empty();
     }
 
-    /// The leader sent something.
+    /// Records that a message from the leader was received.
     void heard(long nowNanos) {
         long silentNanos = nowNanos - lastContactNanos;
         lastContactNanos = nowNanos;
@@ -106,14 +109,15 @@ final class ElectionTimeouts {
         scale.silenceEnded(silentNanos, config.minElectionNanos(), nowNanos);
     }
 
-    /// As leader: a member answered something sent since.
+    /// Allows `wasAsleep` to return true again. The leader calls this when a member responds to a message that was
+    /// sent after the leader's last pause.
     void awake() {
         hasOverslept = false;
     }
 
-    /// True if this member was itself paused when the deadline passed: the awaited message may have arrived and
-    /// will be read next. True only once until a message from another member is received, so that a slow member
-    /// does not wait forever.
+    /// Returns true if this member was itself paused when the deadline passed: the awaited message may have arrived
+    /// and will be read next. Returns true only once until a message from another member is received, so that a
+    /// slow member does not wait forever.
     boolean wasAsleep(long deadlineNanos, long nowNanos) {
         if (hasOverslept || nowNanos - deadlineNanos < config.retry().minNanos()) return false;
         hasOverslept = true;

@@ -46,7 +46,7 @@ final class Follower implements RoleState {
         deadlineNanos = Math.min(deadlineNanos, member.afterLostLeader());
     }
 
-    /// True if this member voted for `other` and waits for it to lead.
+    /// Returns true if this member has voted for `other` and knows no leader yet.
     private boolean hasVotedFor(int other) {
         var vote = member.hardState().votedFor();
         return leader.isEmpty() && vote.isPresent() && vote.getAsInt() == other;

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 /// hold within a generation; from an earlier one, only what was in the founder's log survives. Members of different
 /// generations exchange nothing but their generations.
 public record Generation(List<Founding> foundings) {
-    /// That of a shard which was never recovered.
+    /// The generation of a shard that has had no forced recovery.
     public static final Generation FIRST = new Generation(List.of());
 
-    /// Generation `n` begins with term `n` times this, and a million for each number of its founder: people can read
-    /// both from a term, and rivals do not write the same terms.
+    /// The number of terms per generation. Generation `n` starts at term `n * TERMS`, plus a million times the
+    /// founder's member number, so that a term shows both, and conflicting recoveries do not use the same terms.
     public static final long TERMS = 1_000_000_000;
 
     private static final long TERMS_OF_A_FOUNDER = 1_000_000;
 
-    /// Older foundings are forgotten: a member that has missed as many is a rival.
+    /// The maximum number of recoveries in the history. A member that has missed this many is treated as a `RIVAL`.
     public static final int MAX_FOUNDINGS = 64;
 
     /// One forced recovery. Member `founder` continued alone with its log, which earlier generations share at most
@@ -38,12 +38,12 @@ public record Generation(List<Founding> foundings) {
         }
     }
 
-    /// What another generation is to this one.
+    /// The relationship of another generation to this one.
     public enum Kin {
         SAME,
         ANCESTOR,
         DESCENDANT,
-        /// Each has a recovery that the other does not know. Only an operator can say which log goes on.
+        /// Each generation has a recovery that the other lacks. Only an operator can decide which log to keep.
         RIVAL
     }
 
@@ -56,7 +56,7 @@ public record Generation(List<Founding> foundings) {
         return foundings.isEmpty();
     }
 
-    /// Nobody leads in this term: the founder is elected in the next.
+    /// Returns the generation's first term, which has no leader: the founder is elected in the next term.
     public long firstTerm() {
         return isFirst() ? 0 : foundings.getLast().firstTerm;
     }
@@ -69,13 +69,14 @@ public record Generation(List<Founding> foundings) {
         return isFirst() ? 0 : foundings.getLast().id;
     }
 
-    /// Who votes when the generation begins.
+    /// Returns the generation's initial voting configuration, in which the founder is the only voter.
     public VotingConfiguration founders() {
         return VotingConfiguration.of(MemberSet.of(foundings.getLast().founder), 0);
     }
 
-    /// The generation that a member of this one begins, whose term is `term` and whose log is durable up to `end`. It
-    /// descends from the `rivals` too, and continues none of their logs.
+    /// Returns the generation that results from a forced recovery by `founder`, whose current term is `term` and
+    /// whose log is durable up to `end`. The result also descends from the `rivals`, but continues none of their
+    /// logs.
     public Generation next(long term, long id, int founder, LogEnd end, Collection<Generation> rivals) {
         var all = new LinkedHashSet<>(foundings);
         rivals.forEach(rival -> all.addAll(rival.foundings));
@@ -92,12 +93,12 @@ public record Generation(List<Founding> foundings) {
         return new Generation(longer.subList(Math.max(0, longer.size() - MAX_FOUNDINGS), longer.size()));
     }
 
-    /// From this position on the log may differ from what members of other generations have served.
+    /// Returns the position from which the log may differ from what members of other generations have served.
     public long fork() {
         return foundings.getLast().fork.position();
     }
 
-    /// What `other` is to a member of this generation whose term is `term`.
+    /// Returns how `other` relates to this generation, for a member whose current term is `term`.
     public Kin kinOf(Generation other, long term) {
         if (other.id() == id() && other.firstTerm() == firstTerm()) return Kin.SAME;
         if (descendsFrom(other)) return Kin.ANCESTOR;
@@ -108,22 +109,22 @@ public record Generation(List<Founding> foundings) {
         return other.isFirst() ? !isFirst() : foundings.contains(other.foundings.getLast());
     }
 
-    /// The lowest position from which a recovery after `term` has written the log anew; `Long.MAX_VALUE` if there was
-    /// none.
+    /// Returns the lowest position from which a recovery after `term` has rewritten the log; `Long.MAX_VALUE` if
+    /// there was no such recovery.
     public long forkAfter(long term) {
         return after(term).mapToLong(founding -> founding.fork.position()).min().orElse(Long.MAX_VALUE);
     }
 
-    /// The position up to which this generation certainly matches `log`, which has no record of this generation;
-    /// the start of the log if that cannot be determined.
+    /// Returns the position up to which this generation certainly matches `log`, which has no record of this
+    /// generation; the start of the log if that cannot be determined.
     public long sharedWith(TermHistory log, long lastTerm, long committed) {
         long shared = log.end();
         for (var founding : after(lastTerm).toList()) {
             var fork = founding.fork;
-            // It goes on from a generation in between, whose founding counts.
+            // This recovery forked from an intermediate generation, whose own fork applies instead.
             if (fork.term() / TERMS > lastTerm / TERMS) continue;
             var theirs = new TermHistory(0, fork.position(), List.of(new TermHistory.Term(fork.term(), 0)));
-            // A log of a later term has what was committed before.
+            // A log that ends in a later term contains everything that was committed before that term.
             shared = Math.min(
                     shared,
                     fork.term() > lastTerm ? committed : log.commonWith(theirs).orElse(log.start()));

@@ -15,9 +15,9 @@ final class Leader implements RoleState {
     private long sinceNanos;
     /// Durable end of this term's log on each member, this one included.
     private final long[] positions;
-    /// This member's clock when it sent the newest message that each member has answered in this term.
+    /// For each member, the local send time of the newest message that it has acknowledged in this term.
     private final long[] echoes;
-    /// The members that count as voters; always this one.
+    /// The members that count toward the quorum, always including the leader.
     private MemberSet counting;
 
     private long openedEnd = NOT_OPENED;
@@ -58,7 +58,8 @@ final class Leader implements RoleState {
         if (transfer.isPresent()) handOver(transfer.get());
     }
 
-    /// Counting commits only records of the current term; earlier ones are committed with them (Raft 5.4.2).
+    /// Advances the commit position to what a quorum has persisted. Only records of the current term are committed
+    /// by counting replicas; earlier ones are committed with them (Raft 5.4.2).
     void commit() {
         long reached = member.configuration().reached(positions, counting);
         if (!member.zones().isEmpty())
@@ -72,7 +73,8 @@ final class Leader implements RoleState {
         confirmReads();
     }
 
-    /// Before a record of the current term is committed, this member does not know how much is.
+    /// Confirms the pending reads for which a majority has responded. Does nothing until a record of the current
+    /// term is committed, because the leader does not know the commit position before then.
     private void confirmReads() {
         if (!reads.isEmpty() && isOpen())
             reads.confirmUpTo(member.configuration().reached(echoes, counting));
@@ -82,8 +84,9 @@ final class Leader implements RoleState {
         return member.committed() >= openedEnd;
     }
 
-    /// The next configuration to append on the way to `wanted`. One step at a time: empty while the current
-    /// configuration may still be reverted, or one from an earlier leader may still appear.
+    /// Returns the next configuration to append in order to reach `wanted`. Changes take one step at a time, so the
+    /// result is empty while the current configuration may still be reverted, or one from an earlier leader may
+    /// still appear.
     Optional<VotingConfiguration> towards(MemberSet wanted) {
         var now = member.configuration();
         var next = now.towards(wanted);
@@ -145,7 +148,7 @@ final class Leader implements RoleState {
         }
     }
 
-    /// The leadership has ended: no read may be confirmed by it any more.
+    /// Rejects all pending reads, because the leadership has ended.
     void end() {
         reads.rejectAll();
     }
@@ -154,7 +157,7 @@ final class Leader implements RoleState {
         return Math.max(sinceNanos, answeredNanos());
     }
 
-    /// When it sent the last message that a majority has answered.
+    /// Returns the send time of the newest message that a majority has acknowledged.
     long answeredNanos() {
         return member.configuration().reached(echoes, counting);
     }
@@ -175,7 +178,7 @@ final class Leader implements RoleState {
         return transfer.isPresent() ? Math.min(quorum, transfer.get().untilNanos()) : quorum;
     }
 
-    /// A leader whose messages reach no member detects that itself, at its deadline.
+    /// Always returns true: a leader that reaches no member detects that itself, at its deadline.
     @Override
     public boolean isLed() {
         return true;

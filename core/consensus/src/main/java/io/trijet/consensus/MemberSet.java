@@ -27,12 +27,12 @@ public final class MemberSet {
         return new MemberSet(sorted);
     }
 
-    /// Members 0 to `count` - 1.
+    /// Returns the set of members 0 to `count` - 1.
     public static MemberSet first(int count) {
         return of(IntStream.range(0, count));
     }
 
-    /// The opposite of `bits`.
+    /// Returns the set that a bit mask represents; the inverse of `bits`.
     public static MemberSet ofBits(BigInteger bits) {
         if (bits.signum() < 0) throw new IllegalArgumentException("invalid member set: " + bits);
         return new MemberSet(
@@ -43,7 +43,7 @@ public final class MemberSet {
         return ofBits(BigInteger.valueOf(bits));
     }
 
-    /// As it is stored: a bit for each number.
+    /// Returns the stored form of this set: a mask with one bit per member number.
     public BigInteger bits() {
         var bits = BigInteger.ZERO;
         for (int number : numbers) bits = bits.setBit(number);
@@ -58,7 +58,7 @@ public final class MemberSet {
         return numbers.length == 0;
     }
 
-    /// The number of the member at this place, from 0 to below `size`.
+    /// Returns the member number at `index`, which must be from 0 to `size` - 1.
     public int at(int index) {
         return numbers[index];
     }
@@ -71,14 +71,14 @@ public final class MemberSet {
         return Arrays.binarySearch(numbers, number) >= 0;
     }
 
-    /// How many of these are in `other`, too.
+    /// Returns the size of the intersection with `other`.
     public int countIn(MemberSet other) {
         int count = 0;
         for (int number : numbers) if (other.contains(number)) count++;
         return count;
     }
 
-    /// This one if it has the member.
+    /// Returns this set with `number` added; the same instance if it already contains the number.
     public MemberSet with(int number) {
         return contains(number) ? this : of(IntStream.concat(stream(), IntStream.of(number)));
     }
@@ -87,12 +87,12 @@ public final class MemberSet {
         return equals(others) ? this : of(IntStream.concat(stream(), others.stream()));
     }
 
-    /// This one if it lacks the member.
+    /// Returns this set with `number` removed; the same instance if it does not contain the number.
     public MemberSet without(int number) {
         return contains(number) ? only(other -> other != number) : this;
     }
 
-    /// With the member if this one lacks it, else without.
+    /// Returns this set with `number` added if it is absent, or removed if it is present.
     public MemberSet toggled(int number) {
         return contains(number) ? without(number) : with(number);
     }

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
 public final class PreferredLeader {
     private PreferredLeader() {}
 
-    /// `maxBehindBytes`: how much of the log the preferred member may lack. `settleNanos`: how long it must
-    /// have been alive without a break. `pauseNanos`: minimum time between two transfers.
+    /// The thresholds for a transfer. The preferred member may lag by at most `maxBehindBytes`, and must have been
+    /// alive continuously for `settleNanos`. `pauseNanos` is the minimum time between two transfers.
     public record Limits(long maxBehindBytes, long settleNanos, long pauseNanos) {
         public Limits {
             if (maxBehindBytes < 0)

@@ -18,8 +18,8 @@ final class Quorum {
         return voters.countIn(granted) >= majority(voters.size());
     }
 
-    /// The highest value that a majority of `voters` has reached; `Long.MIN_VALUE` if those that count are no
-    /// majority. `values` has one for each member's number.
+    /// Returns the highest value that a majority of `voters` has reached; `Long.MIN_VALUE` if the voters in
+    /// `counting` are not a majority. `values` is indexed by member number.
     static long reached(long[] values, MemberSet counting, MemberSet voters) {
         int majority = majority(voters.size());
         long found = Long.MIN_VALUE;
@@ -30,9 +30,9 @@ final class Quorum {
         return found;
     }
 
-    /// The highest value that voters of two of these zones have reached; `Long.MIN_VALUE` if they are all in one.
-    /// This is about disks, not votes: a voter that lost its disk is admitted again by a commit, which may need its
-    /// zone.
+    /// Returns the highest value that voters in two different zones have reached; `Long.MIN_VALUE` if all voters
+    /// are in one zone. Includes voters that currently do not count: a voter that lost its disk is readmitted by a
+    /// commit, which may need its zone.
     static long reachedInTwo(long[] values, VotingConfiguration voters, List<MemberSet> zones) {
         long first = Long.MIN_VALUE;
         long second = Long.MIN_VALUE;

@@ -23,8 +23,7 @@ final class RaftMember {
     private VotingConfiguration configuration;
     private List<MemberSet> zones = List.of();
     private LogEnd last;
-    /// The log has reached at least this position since it was last cut. Ahead of `last` while `last` is not
-    /// up to date.
+    /// A position that the log has reached since its last truncation. Ahead of `last` while `last` is stale.
     private long reached;
     private long persisted;
     private long committed;
@@ -74,7 +73,7 @@ final class RaftMember {
         return configuration;
     }
 
-    /// Empty unless a commit needs two of them.
+    /// Returns the members of each zone if a commit requires two zones; otherwise an empty list.
     List<MemberSet> zones() {
         return zones;
     }
@@ -107,8 +106,9 @@ final class RaftMember {
         return isEligible;
     }
 
-    /// True if it may ask for votes. One that a change leaves out still has to, until that is known to be
-    /// committed: its log may be the only one that a majority would elect.
+    /// Returns true if this member may request votes. A member that is being removed from the voters must still
+    /// campaign until it knows that its removal is committed: its log may be the only one that a majority would
+    /// elect.
     boolean mayCampaign() {
         boolean isInForce = configuration.end() <= committed;
         return isEligible && (configuration.contains(self()) || !isInForce);
@@ -133,7 +133,7 @@ final class RaftMember {
         this.nowNanos = nowNanos;
     }
 
-    /// A random time in the range from now.
+    /// Returns the current time plus a random timeout from `range`.
     long after(ConsensusConfig.Range range) {
         return nowNanos + randomness.nextLong(range.minNanos(), range.maxNanos() + 1);
     }
@@ -183,7 +183,7 @@ final class RaftMember {
         }
     }
 
-    /// A follower that becomes a voter has not waited for a leader so far.
+    /// Applies a new voting configuration. A follower that becomes a voter starts its election timeout now.
     void configure(VotingConfiguration newer) {
         boolean couldCampaign = mayCampaign();
         configuration = newer;
@@ -199,7 +199,7 @@ final class RaftMember {
         persisted = position;
     }
 
-    /// Called by the leader role.
+    /// Advances the leader's commit position and emits `Effect.Commit`.
     void commit(long position) {
         assert position > committed : "commit would go from " + committed + " to " + position;
         committedTo(position);
@@ -243,7 +243,7 @@ final class RaftMember {
         follow(OptionalInt.empty(), deadlineAfter(), why);
     }
 
-    /// Enters a newer term. Everything of the old one is over.
+    /// Ends the current term, and becomes a follower in a newer one.
     void enter(HardState newer, OptionalInt leader, String why) {
         assert newer.term() > term() : "term would go from " + term() + " to " + newer.term();
         endTerm();
@@ -269,8 +269,9 @@ final class RaftMember {
         leaderOfTerm = OptionalInt.empty();
     }
 
-    /// A follower keeps its deadline, so that other members cannot prevent its candidacy by raising the term. A
-    /// candidate has waited already; a former leader has not.
+    /// Returns the election deadline that applies after becoming a follower without a leader. A follower keeps its
+    /// deadline, so that other members cannot prevent its candidacy by raising the term. A candidate has already
+    /// waited, and only backs off; a former leader waits a full timeout.
     private long deadlineAfter() {
         return switch (roleState) {
             case Follower follower -> isEligible ? follower.deadlineNanos() : after(config().election());

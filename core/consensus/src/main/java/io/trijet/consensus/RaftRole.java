@@ -8,7 +8,7 @@ public sealed interface RaftRole {
     /// Replicates the leader's log; `leader` is empty while no leader is known.
     record Follower(OptionalInt leader) implements RaftRole {}
 
-    /// Asks for pre-votes before it opens a term.
+    /// Requests pre-votes before it starts a new term.
     record PreCandidate() implements RaftRole {}
 
     record Candidate() implements RaftRole {}

@@ -26,7 +26,8 @@ final class ReadIndexQueue {
         else member.emit(new Effect.ReadRejected(token));
     }
 
-    /// A majority has answered something that was sent at `lastContactNanos` or later.
+    /// Confirms the reads that arrived by `lastContactNanos`. A majority must have acknowledged a message that was
+    /// sent at that time or later.
     void confirmUpTo(long lastContactNanos) {
         while (!waiting.isEmpty() && waiting.element().sinceNanos() <= lastContactNanos)
             member.emit(new Effect.ReadConfirmed(waiting.remove().token()));

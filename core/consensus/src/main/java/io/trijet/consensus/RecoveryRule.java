@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 public final class RecoveryRule {
     private RecoveryRule() {}
 
-    /// How a member stands that has answered.
+    /// The state of a member that has responded.
     ///
     /// - `isWhole`: its log is not damaged, and it has the state that belongs to it.
-    /// - `counts`: besides, it has forgotten nothing that it promised.
+    /// - `counts`: in addition, it has lost no vote or acknowledged record.
     /// - `leader`: see `Consensus.workingLeader`.
-    /// - `needsTwoZones`: as leader it would commit only what two zones have, as would all nodes that it knows of.
+    /// - `needsTwoZones`: it and, as far as it knows, all other nodes require two zones for a commit.
     public record Survivor(
             int member,
             LogEnd last,
@@ -34,11 +34,11 @@ public final class RecoveryRule {
         /// There is a leader, or a majority that can elect one.
         record Needless() implements Verdict {}
 
-        /// No survivor has a log to go on with.
+        /// No survivor has a usable log.
         record NoLog() implements Verdict {}
 
-        /// `founder` has the most complete log. Unless `mayLose`, it has all that was committed, but see
-        /// `reliesOnZones`.
+        /// Recovery is possible on `founder`, which has the most complete log. Unless `mayLose` is true, that log
+        /// has all committed records; `reliesOnZones` describes an exception.
         record Possible(int founder, boolean mayLose) implements Verdict {}
     }
 
@@ -46,7 +46,8 @@ public final class RecoveryRule {
             .thenComparing(Survivor::counts)
             .thenComparing(Survivor::member, Comparator.reverseOrder());
 
-    /// `zoneOf` a member's number is empty if it is not known.
+    /// Decides whether the survivors need a forced recovery, and which of them performs it. `zoneOf` maps a member
+    /// number to its zone, or to an empty string if that is unknown.
     public static Verdict judge(List<Survivor> survivors, IntFunction<String> zoneOf) {
         if (isLed(survivors)) return new Verdict.Needless();
         var counting = survivors.stream().filter(Survivor::counts).toList();
@@ -62,15 +63,15 @@ public final class RecoveryRule {
         return new Verdict.Possible(founder.get().member, !hasAll);
     }
 
-    /// True if only the zone rule kept the other voters from committing without the founder. No survivor can know
-    /// whether they have relaxed it since their last report.
+    /// Returns true if only the two-zone requirement kept the other voters from committing without the founder. No
+    /// survivor can know whether they have relaxed it since their last report.
     public static boolean reliesOnZones(Survivor founder) {
         var voters = founder.voters.voters();
         return Quorum.isMajority(voters.only(voter -> voter != founder.member), voters);
     }
 
-    /// If the leader itself responds, only its own view counts: followers may receive its messages although it has
-    /// no majority.
+    /// Returns true if the survivors report a working leader. If the leader itself responds, only its own report
+    /// counts: followers may receive its messages although it has no majority.
     private static boolean isLed(List<Survivor> survivors) {
         var answering = MemberSet.of(survivors.stream().mapToInt(Survivor::member));
         return survivors.stream()
@@ -78,7 +79,8 @@ public final class RecoveryRule {
                         .anyMatch(leader -> leader == survivor.member || !answering.contains(leader)));
     }
 
-    /// The same where an operator has chosen the survivors' generation over a rival, whose log is lost.
+    /// Returns the verdict for the case that an operator has chosen the survivors' generation over a conflicting
+    /// one, whose log is discarded.
     public static Verdict overRival(List<Survivor> survivors) {
         return founder(survivors)
                 .<Verdict>map(founder -> new Verdict.Possible(founder.member, true))
@@ -91,15 +93,16 @@ public final class RecoveryRule {
                 .max(BY_LOG);
     }
 
-    /// Around a change of the voters, others may have committed something.
+    /// Returns true if `voters` is committed and not joint. During a membership change, a different set of members
+    /// may have committed records.
     private static boolean isSettled(VotingConfiguration voters, List<Survivor> counting) {
         return !voters.isJoint()
                 && counting.stream()
                         .anyMatch(survivor -> survivor.voters.equals(voters) && survivor.committed >= voters.end());
     }
 
-    /// True if the other voters cannot commit anything without the founder. Other survivors are no proof: after
-    /// responding they may reconnect to the old leader and acknowledge more records.
+    /// Returns true if the other voters cannot commit anything without the founder. Other survivors are no proof:
+    /// after responding they may reconnect to the old leader and acknowledge more records.
     private static boolean isInEveryQuorum(
             int founder, List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
         var missing = voters.only(voter -> voter != founder);

@@ -5,18 +5,18 @@ package io.trijet.consensus;
 sealed interface RoleState permits Follower, Candidate, Leader {
     RaftRole role();
 
-    /// Next deadline; `Long.MAX_VALUE` if there is none.
+    /// Returns the next deadline; `Long.MAX_VALUE` if there is none.
     long deadlineNanos();
 
-    /// True if there is reason to believe in a live leader: the member then ignores requests for votes
-    /// (Ongaro's thesis, 4.2.3).
+    /// Returns true if a leader appears to be alive, in which case the member ignores vote requests (Ongaro's
+    /// thesis, 4.2.3).
     boolean isLed();
 
-    /// True if the leader is known to be gone, because its connection was lost or it is transferring leadership,
-    /// and is not merely silent.
+    /// Returns true if the leader is known to be gone rather than merely silent: its connection was lost, or it is
+    /// transferring leadership.
     boolean isLeaderGone();
 
-    /// Called if the deadline passed while this member itself did not run. True if it waits a little longer,
-    /// for messages that may have arrived meanwhile.
+    /// Called if the deadline passed while this member was paused. Returns true if the role has extended the
+    /// deadline, to process messages that may have arrived meanwhile.
     boolean waitsLonger();
 }

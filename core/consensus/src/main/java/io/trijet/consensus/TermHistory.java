@@ -17,8 +17,8 @@ public record TermHistory(long start, long end, List<Term> terms) {
         terms = List.copyOf(terms);
     }
 
-    /// The highest position up to which both logs are equal and that both still hold; empty if there is none,
-    /// so that the follower needs a snapshot.
+    /// Returns the highest position up to which both logs are equal and that both still hold; empty if there is
+    /// none, so that the follower needs a snapshot.
     public OptionalLong commonWith(TermHistory other) {
         long common = endOfCommonTerm(other);
         if (common < 0 && start == 0 && other.start == 0) common = 0;

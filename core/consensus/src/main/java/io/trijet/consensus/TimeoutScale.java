@@ -7,21 +7,21 @@ package io.trijet.consensus;
 /// A silent member on an overloaded machine is usually alive, and replacing it costs more than waiting. Has no clock.
 /// Not thread-safe.
 public final class TimeoutScale {
-    /// Upper limit of adapted timeouts. One that is configured to be longer stays as it is.
+    /// The upper limit of scaled timeouts. A longer configured timeout is left unchanged.
     public static final long LONGEST_NANOS = 10_000_000_000L;
-    /// Time without a near mistake after which the timeout is halved.
+    /// The period after which the timeout is halved, if no silence came close to it.
     public static final long CALM_NANOS = 30_000_000_000L;
 
     private final int greatest;
     private int factor = 1;
     private long calmSinceNanos;
 
-    /// `configuredNanos`: the longest the timeout is when all is calm.
+    /// Creates a scale for a timeout whose unscaled maximum is `configuredNanos`.
     public TimeoutScale(long configuredNanos) {
         greatest = Integer.highestOneBit((int) Math.max(1, LONGEST_NANOS / configuredNanos));
     }
 
-    /// 1 when all is calm, else a power of two.
+    /// Returns the current multiplier: 1 under stable conditions, otherwise a higher power of two.
     public int factor() {
         return factor;
     }
@@ -30,18 +30,19 @@ public final class TimeoutScale {
         return configuredNanos * factor;
     }
 
-    /// The timeout was too short: a live member was replaced.
+    /// Doubles the timeout after a false positive, such as the replacement of a live leader.
     public void mistake(long nowNanos) {
         factor = Math.min(greatest, factor * 2);
         calmSinceNanos = nowNanos;
     }
 
-    /// The latest mistake was none.
+    /// Reverts the latest doubling, because the suspected member had really failed.
     public void takeBack() {
         factor = Math.max(1, factor / 2);
     }
 
-    /// A silence ended by itself. One longer than any timeout allowed is ignored.
+    /// Adapts the timeout to a silence from which a member has recovered. Ignores a silence of `LONGEST_NANOS` or
+    /// more.
     public void silenceEnded(long silentNanos, long configuredNanos, long nowNanos) {
         if (silentNanos >= LONGEST_NANOS) return;
         while (factor < greatest && silentNanos * 2 > configuredNanos * factor) mistake(nowNanos);

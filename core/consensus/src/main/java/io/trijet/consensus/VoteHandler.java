@@ -29,7 +29,7 @@ final class VoteHandler {
     }
 
     private void onAskPreVote(int from, boolean counts, AskPreVote ask) {
-        // A leader that asks for a later term has stopped leading, so there is no need to wait for it.
+        // A leader that campaigns for a later term has stepped down, so there is no need to wait for it.
         if (ask.term() > member.term() && member.roleState() instanceof Follower follower) follower.onLost(from);
         boolean mayBeGranted =
                 member.isEligible() && counts && !member.roleState().isLed();
@@ -42,8 +42,8 @@ final class VoteHandler {
         }
     }
 
-    /// True if this member lets the other one go first. Its own candidacy then waits, so that the two do not
-    /// collide.
+    /// Returns true if this member yields to the pre-candidate `from`. Its own candidacy is then postponed, to
+    /// avoid a split vote.
     private boolean standBackFor(int from, AskPreVote ask) {
         long retryNanos = member.after(member.timeouts().retry());
         return switch (member.roleState()) {
@@ -61,7 +61,8 @@ final class VoteHandler {
         };
     }
 
-    /// The sender has no leader, so it may grant a pre-vote now even if it rejected one before.
+    /// Repeats this member's pre-vote request to `from`, which has no leader now and may grant what it rejected
+    /// before.
     private void askBack(int from, AskPreVote ask) {
         if (member.roleState() instanceof Candidate candidate
                 && !candidate.isReal()

@@ -7,7 +7,8 @@ package io.trijet.consensus;
 final class VoteRule {
     private VoteRule() {}
 
-    /// `hardState` is the voter's in the requested term: one vote for each term, first come first served.
+    /// Returns true if the vote should be granted: at most one per term, first come, first served. `hardState` is
+    /// the voter's state in the requested term.
     static boolean grants(HardState hardState, LogEnd mine, int candidate, RaftMessage.AskVote ask) {
         boolean isCurrent = ask.term() == hardState.term();
         boolean isUpToDate = ask.last().compareTo(mine) >= 0;
@@ -20,8 +21,8 @@ final class VoteRule {
         return isNewer && isUpToDate;
     }
 
-    /// If two members ask each other at the same time one gives way: the one whose log is behind or, with
-    /// equal logs, the one with the higher number.
+    /// Returns true if `self` yields to `other` when both request pre-votes at the same time. The member whose log
+    /// is behind yields or, with equal logs, the one with the higher number.
     static boolean givesWay(int self, LogEnd mine, int other, LogEnd theirs) {
         int compared = theirs.compareTo(mine);
         return compared > 0 || (compared == 0 && other < self);

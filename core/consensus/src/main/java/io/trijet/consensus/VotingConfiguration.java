@@ -10,9 +10,9 @@ package io.trijet.consensus;
 /// A configuration takes effect as soon as its record is in a member's log, safe or not, and applies until that record
 /// is truncated. A configuration known to be committed also applies on members that have not received its record yet.
 public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
-    /// How many vote at a time.
+    /// The maximum size of a voter set.
     public static final int MAX_VOTERS = 9;
-    /// Numbers of members are below this.
+    /// The exclusive upper bound of member numbers.
     public static final int MAX_NUMBERS = 128;
 
     public VotingConfiguration {
@@ -29,7 +29,7 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
             throw new IllegalArgumentException("member numbers must be below " + MAX_NUMBERS + ", were " + set);
     }
 
-    /// Members 0 to `count` - 1, as a shard is formed.
+    /// Returns the initial configuration of a shard whose voters are members 0 to `count` - 1.
     public static VotingConfiguration ofFirst(int count) {
         return of(MemberSet.first(count), 0);
     }
@@ -46,7 +46,7 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
         return new VotingConfiguration(voters, next, position);
     }
 
-    /// Everybody whose vote may be needed.
+    /// Returns the union of the current and the next voters.
     public MemberSet all() {
         return voters.with(next);
     }
@@ -55,8 +55,8 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
         return voters.contains(member) || next.contains(member);
     }
 
-    /// The next configuration on the way to `wanted`: first the joint one, then a single set, which is the old one
-    /// if the change was cancelled. Returns this configuration if nothing is left to do.
+    /// Returns the next configuration in a change to `wanted`: first the joint one, then a single set, which is the
+    /// old one if the change was cancelled. Returns this configuration if no change is needed.
     VotingConfiguration towards(MemberSet wanted) {
         if (isJoint()) return of(wanted.equals(voters) ? voters : next, 0);
         return wanted.equals(voters) ? this : new VotingConfiguration(voters, wanted, 0);
@@ -66,7 +66,8 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
         return Quorum.isMajority(granted, voters) && (!isJoint() || Quorum.isMajority(granted, next));
     }
 
-    /// The highest value that a majority has reached; `Long.MIN_VALUE` if the members that count are no majority.
+    /// Returns the highest value that a majority has reached; `Long.MIN_VALUE` if the members in `counting` are not
+    /// a majority.
     long reached(long[] values, MemberSet counting) {
         long old = Quorum.reached(values, counting, voters);
         return isJoint() ? Math.min(old, Quorum.reached(values, counting, next)) : old;
