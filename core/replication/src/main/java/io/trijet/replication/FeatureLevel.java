@@ -17,43 +17,45 @@ import java.util.Optional;
 /// caches it for the time before that log is read. Any thread may read it; `raise` must be called on the first shard's
 /// lane.
 public final class FeatureLevel {
-    /// That of version 0.1.0, which knows neither file nor record.
+    /// The level of version 0.1.0, which has neither the `LEVEL` file nor the `LevelRaised` record.
     public static final int FIRST = 1;
-    /// Delayed and transactional messages, users and permissions.
+    /// The level that adds delayed and transactional messages, users and permissions.
     public static final int TIMERS = 2;
-    /// Consumers that pop.
+    /// The level that adds POP consumption.
     public static final int POP = 3;
-    /// Topics with a retention of their own.
+    /// The level that adds per-topic retention.
     public static final int RETENTION = 3;
-    /// Messages in an archive.
+    /// The level that adds the message archive (tiered storage).
     public static final int ARCHIVE = 3;
-    /// Voters that change.
+    /// The level that adds changes of the voter set.
     public static final int VOTERS = 3;
-    /// Two secrets for a user.
+    /// The level that adds a second secret per user.
     public static final int TWO_SECRETS = 3;
-    /// Roles of users.
+    /// The level that adds user roles.
     public static final int ROLES = 3;
 
-    /// Settings that change while the cluster runs.
+    /// The level that adds dynamic settings.
     public static final int SETTINGS = 3;
 
-    /// Whatever deletes or moves messages is decided once for the cluster, about what the cluster owns.
+    /// The level from which deleting or moving messages is decided once for the whole cluster, and only for data
+    /// that the cluster owns.
     public static final int OWNERSHIP = 4;
 
-    /// Priorities, a group's own retry policy, and gRPC addresses that members report to each other.
+    /// The level that adds priorities, per-group retry policies, and the exchange of gRPC addresses between
+    /// members.
     public static final int SESSIONS = 4;
 
-    /// The settings that say who leads.
+    /// The level that adds the settings for leader placement.
     public static final int SITES = 4;
 
-    /// Forced recovery, and the generations that it begins.
+    /// The level that adds forced recovery and generations.
     public static final int RECOVERY = 4;
 
-    /// Quotas of consumer groups.
+    /// The level that adds consumer group quotas.
     public static final int GROUP_QUOTAS = 4;
-    /// Members ask each other for events, totals and who reads a queue.
+    /// The level from which members query each other for events, totals and the consumers of a queue.
     public static final int ACTIVITY = 4;
-    /// The records and requests that account for every message that a consumer group is owed.
+    /// The level that adds the records and requests that account for every message owed to a consumer group.
     public static final int ACCOUNTS = 5;
 
     public static final int NEWEST = ACCOUNTS;
@@ -82,7 +84,7 @@ public final class FeatureLevel {
         return new FeatureLevel(root, level);
     }
 
-    /// For the data directory of a node that takes part in a cluster from now on. Durable on return.
+    /// Writes the level to a data directory, for example when its node joins a cluster. Durable on return.
     public static void begin(Disk root, int level) throws IOException {
         root.replace(FILE, MemorySegment.ofArray((level + "\n").getBytes(StandardCharsets.UTF_8)));
     }
@@ -91,19 +93,19 @@ public final class FeatureLevel {
         return current;
     }
 
-    /// The cluster has come to this level. Durable on return; nothing happens if it was known.
+    /// Records that the cluster has reached `level`. Durable on return. Does nothing unless the level increases.
     public void raise(int level) throws IOException {
         if (level <= current) return;
         begin(root, level);
         current = level;
     }
 
-    /// Why something is not taken yet that version 0.1.0 does not know; empty if it is.
+    /// Returns an error message if the feature `what`, which needs level `TIMERS`, is not available yet.
     public Optional<String> rejection(String what) {
         return rejection(TIMERS, what);
     }
 
-    /// Why something is not taken yet that only members of this level know; empty if it is.
+    /// Returns an error message if the feature `what`, which needs level `needed`, is not available yet.
     public Optional<String> rejection(int needed, String what) {
         if (current >= needed) return Optional.empty();
         return Optional.of(what + " need feature level " + needed + ", but this cluster is at level " + current

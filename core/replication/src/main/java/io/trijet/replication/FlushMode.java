@@ -3,8 +3,9 @@ package io.trijet.replication;
 
 /// The point at which data counts as being on a member's disk (RocketMQ: `FlushDiskType`).
 public enum FlushMode {
-    /// After fsync: it survives a power cut.
+    /// Data counts once it is fsynced, so it survives a power failure.
     SYNC,
-    /// Once it is written: it survives a crash of the process, but not of the machine. Fsynced periodically.
+    /// Data counts once it is written, so it survives a crash of the process, but not of the machine. The log is
+    /// fsynced periodically.
     ASYNC
 }

@@ -8,10 +8,10 @@ import java.util.Optional;
 public sealed interface Leadership {
     long term();
 
-    /// Writes are accepted here; `term` fences anything a former leader left behind. Its opening record is in
+    /// This member is the leader and accepts writes; `term` fences former leaders. The term's opening record is in
     /// the log.
     record Leading(long term) implements Leadership {}
 
-    /// Another member leads; empty while it is not known which.
+    /// This member is not the leader. `leader` is empty while the leader is unknown.
     record Following(long term, Optional<NodeId> leader) implements Leadership {}
 }

@@ -15,7 +15,7 @@ public record LeadershipChange(long wallMillis, Kind kind, long term, Optional<N
     public enum Kind {
         /// The leader is gone, or none is known yet.
         LEADERLESS,
-        /// This member voted in the term, perhaps for itself: no other member gets its vote any more.
+        /// This member cast its only vote of the term, possibly for itself.
         VOTED,
         /// Another member leads.
         FOLLOWS,
@@ -23,7 +23,7 @@ public record LeadershipChange(long wallMillis, Kind kind, long term, Optional<N
         HANDED_OVER,
         /// This member leads.
         LEADS,
-        /// The first record of this leader's term became safe, and with it everything before.
+        /// The first record of this leader's term was committed, and with it all earlier records.
         SAFE
     }
 }

@@ -43,7 +43,8 @@ public final class LeadershipHistory {
         add(Kind.HANDED_OVER, term, Optional.of(to), why);
     }
 
-    /// Something became safe: as a leader's first, that is the opening of its term.
+    /// Called when the safe end advances. Records the first advance under this leader, which commits the record
+    /// that opens its term.
     public void safe() {
         var last = changes.peekLast();
         if (last != null && last.kind() == Kind.LEADS) add(Kind.SAFE, last.term(), last.whom());

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /// was given when the cluster was bootstrapped; a directory with a different id (a wiped disk) may have forgotten a
 /// promise and must first learn the other members' terms.
 public final class Membership {
-    /// Node numbers share a term with its round: `round * 1024 + number`.
+    /// The maximum number of members, limited because a term encodes a member number: `round * 1024 + number`.
     public static final int MAX_MEMBERS = TermNumbers.MEMBERS;
 
     /// Longest cluster id, node name or directory id, in UTF-8 bytes.
@@ -57,7 +57,7 @@ public final class Membership {
         checkName("incarnation", directoryId);
     }
 
-    /// The usual case: the first member is the configured leader.
+    /// Creates a membership whose first member is the configured leader.
     public static Membership of(
             String clusterId,
             NodeId self,
@@ -69,7 +69,7 @@ public final class Membership {
                 clusterId, self, directoryId, members.stream().map(Optional::of).toList(), initialMembers);
     }
 
-    /// By number; empty where a member has left.
+    /// Creates a membership from a list that is indexed by member number, with empty entries for removed members.
     public static Membership numbered(
             String clusterId,
             NodeId self,
@@ -113,18 +113,19 @@ public final class Membership {
         for (var member : members) checkName("node name", member.name());
     }
 
-    /// The same members, for another shard, under another configured leader.
+    /// Returns a copy with a different configured leader, for use by another shard.
     public Membership ledBy(NodeId leader) {
         return new Membership(clusterId, self, directoryId, numbered, initialMembers, leader);
     }
 
-    /// The same members, for a shard that was added to the cluster later: its founders are passed to its
-    /// replication separately. `directoryId` is the current id of this member's directory.
+    /// Returns a copy for a shard that was added after the cluster was bootstrapped; its initial voters are passed
+    /// to its replication separately. `directoryId` is the current id of this member's directory.
     public Membership ofLater(String directoryId, NodeId leader) {
         return new Membership(clusterId, self, directoryId, numbered, Collections.emptySortedMap(), leader);
     }
 
-    /// Members came or left, this one not: the list only grows at its end. On the lane.
+    /// Updates the members and the preferred leader. New members are added only at the end of the list, and this
+    /// member must remain in it. Must be called on the owner's lane.
     public void become(List<Optional<NodeId>> changed, NodeId leader) {
         numbered = List.copyOf(changed);
         numbers = numbers(changed);
@@ -150,45 +151,45 @@ public final class Membership {
         return initialMembers;
     }
 
-    /// Who is preferred to lead.
+    /// Returns the preferred leader.
     public NodeId configuredLeader() {
         return configuredLeader;
     }
 
-    /// All members, in the order of their numbers.
+    /// Returns all members, ordered by number.
     public List<NodeId> members() {
         return members;
     }
 
-    /// Every member but this one, in order.
+    /// Returns all members except this one, ordered by number.
     public List<NodeId> others() {
         return others;
     }
 
-    /// -1 for a stranger, and for one that has left.
+    /// Returns the member's number; -1 for an unknown or removed node.
     public int numberOf(NodeId member) {
         return numbers.getOrDefault(member, -1);
     }
 
-    /// Empty if no member has the number.
+    /// Returns the member with the given number; empty if there is none.
     public Optional<NodeId> member(int number) {
         return number < numbered.size() ? numbered.get(number) : Optional.empty();
     }
 
-    /// By number; an empty text for one that has left.
+    /// Returns the node names indexed by member number, with empty strings for removed members.
     public List<String> names() {
         return numbered.stream()
                 .map(member -> member.map(NodeId::name).orElse(""))
                 .toList();
     }
 
-    /// The other member that alone may open `term`; empty if that is this one, or nobody.
+    /// Returns the only member that may open `term`; empty if that is this member, or if there is none.
     public Optional<NodeId> openerAmongOthers(long term) {
         if (term <= 0) return Optional.empty();
         return member(TermNumbers.opener(term)).filter(opener -> !opener.equals(self));
     }
 
-    /// True while this data directory is the one the cluster was formed with.
+    /// Returns true if this member still has the data directory with which the cluster was bootstrapped.
     public boolean isInitialMember() {
         return directoryId.equals(initialMembers.get(self));
     }

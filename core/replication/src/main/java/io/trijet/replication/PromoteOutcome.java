@@ -3,9 +3,9 @@ package io.trijet.replication;
 
 /// Result of a promotion.
 public sealed interface PromoteOutcome {
-    /// This member leads in `term`. `lostBytes` and `lostMessages` are what a former leader may have acknowledged
-    /// and nobody here has; zero unless data loss was accepted, -1 where it cannot be known (the former leader is
-    /// silent).
+    /// This member is the leader of `term`. `lostBytes` and `lostMessages` measure the data that a former leader
+    /// may have acknowledged and no reachable member has: 0 if no loss is possible, or -1 if the amount is unknown
+    /// because the former leader is unreachable.
     record Promoted(long term, long lostBytes, long lostMessages) implements PromoteOutcome {}
 
     /// Nothing changed. `why` describes the obstacle and what to do.

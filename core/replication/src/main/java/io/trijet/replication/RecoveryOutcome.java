@@ -28,13 +28,14 @@ public record RecoveryOutcome(
         /// The shard has a leader, or a majority.
         NEEDLESS,
         REFUSED,
-        /// Two recoveries have met, and the operator has not said which side is to go on.
+        /// Two recoveries conflict, and the operator has not chosen which side to keep.
         CONTESTED,
-        /// It can be done, and was not.
+        /// A recovery is possible, but was not performed.
         POSSIBLE,
         DONE
     }
 
-    /// For a replica that does not respond, `term` and `end` are the last that it reported as safe, or 0.
+    /// The state of one replica. If it does not respond, `term` and `end` are the term and safe end that it last
+    /// reported, or 0.
     public record Replica(NodeId node, boolean answers, boolean votes, boolean isWhole, long term, long end) {}
 }

@@ -9,45 +9,47 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/// Replication of one shard's log: decides how far the log is safe and who may write. Standalone, async, sync
-/// and Raft differ only in that.
+/// Replication of one shard's log: decides how far the log is committed and which member may write. Standalone, async,
+/// sync and Raft differ only in that.
 ///
 /// Owned by the log's lane. All events are reported to a single listener, on the lane.
 public interface Replication extends AutoCloseable {
-    /// Starts: opens a term or looks for the leader. The listener may be called before this returns.
+    /// Starts replication by opening a term or looking for the leader. The listener may be called before this
+    /// returns.
     void start(Listener listener);
 
-    /// The local log grew. Called on the leader only. Writing, fsync and shipping are batched at the end of the
-    /// lane's pass, so calling it once per append costs nothing.
+    /// Called on the leader after an append to the local log. Writing, fsync and replication are batched at the end
+    /// of the lane's pass, so a call per append is cheap.
     void onAppended();
 
-    /// The safe end (Kafka: high watermark; Raft: commit index, as a position). Everything below may be
-    /// acknowledged, indexed and served. It decreases only together with `Listener.truncated`: in `async`, or
-    /// if an operator accepted data loss.
+    /// Returns the safe end (Kafka: high watermark; Raft: commit index, as a position). Everything below it may be
+    /// acknowledged, indexed and served. It decreases only together with `Listener.truncated`: in `async`, or if an
+    /// operator accepted data loss.
     long safeEnd();
 
-    /// Runs `then` on the lane once every live member serves up to `position`, which is safe here: so that a
-    /// question put to any of them finds it. Where there is nobody to wait for at once, and never later than
-    /// after a bounded wait.
+    /// Runs `then` on the lane once every live member serves the log up to `position`, so that a request to any of
+    /// them sees the data. `position` must be committed locally. The wait is bounded, and skipped if there is no
+    /// member to wait for.
     void whenServed(long position, Runnable then);
 
     Leadership leadership();
 
-    /// The acknowledgement that a producer can be given now.
+    /// Returns the acknowledgement that a producer can be given now.
     Acknowledgement acknowledgement();
 
-    /// Makes this member the leader (`async`, `sync`): it opens a higher term once the other members have promised
-    /// to acknowledge nothing older, and it has the latest log. The outcome comes once.
+    /// Promotes this member to leader (`async`, `sync`): it opens a higher term once the other members have
+    /// promised to acknowledge nothing older, and it has the latest log. The outcome is reported once.
     void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome);
 
-    /// Lets this member go on alone in a new generation (`raft`), if no majority answers and no member that does has a
-    /// more complete log. The outcome comes once, within about a second.
+    /// Performs a forced recovery (`raft`): this member continues alone in a new generation, provided that no
+    /// majority responds and no responding member has a more complete log. The outcome is reported once, within
+    /// about a second.
     default void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) {
         outcome.accept(
                 RecoveryOutcome.rejected("forced recovery applies only to mode raft: see 'trijet promote --help'", 0));
     }
 
-    /// The latest changes of history that this member knows of. A new leader logs those that its log lacks.
+    /// Returns the latest forks known to this member. A new leader appends any that its log lacks.
     List<Fork> forks();
 
     default RecoveryStatus recovery() {
@@ -58,13 +60,14 @@ public interface Replication extends AutoCloseable {
     /// nothing is appended while it runs (`Listener.fenced`). The outcome is reported once.
     void transfer(NodeId to, Consumer<TransferOutcome> outcome);
 
-    /// Runs `then` once it is certain that at the moment of this call no other member led, so that what is
-    /// known here is the newest there is (Raft's read-index); `otherwise` if that cannot be had: this member
-    /// does not lead, or stops leading. Outside of `raft` a leader is certain of it at once.
+    /// Runs `then` once this member is confirmed to have been the only leader at the time of the call, so that its
+    /// state is current (Raft's ReadIndex). Runs `otherwise` if it is not the leader, or loses leadership first. In
+    /// modes other than `raft`, a leader is confirmed immediately.
     void confirmLead(Runnable then, Runnable otherwise);
 
-    /// Members came or left (`raft`): `numbered` has them by number, empty where one has left, and only grows at
-    /// its end. `preferred` is to lead if it can. A member that came learns; who votes is another matter.
+    /// Updates the members and the preferred leader (`raft`). `numbered` is indexed by member number, has empty
+    /// entries for removed members, and grows only at its end. A new member starts as a learner; the voters are
+    /// changed separately.
     void become(List<Optional<NodeId>> numbered, NodeId preferred);
 
     /// Sets the data directories that are the initial voters of a shard added to the cluster later (`raft`), keyed
@@ -72,20 +75,20 @@ public interface Replication extends AutoCloseable {
     /// of them, or already knows the voters.
     void found(SortedMap<Integer, String> founders);
 
-    /// What prevents the cluster from moving to this feature level: the other members that do not support it, or
-    /// that are unreachable and may run any version. Empty if nothing does.
+    /// Returns the reasons why the cluster cannot move to feature level `level`: other members that do not support
+    /// it, or that are unreachable and may run any version. Empty if there are none.
     List<String> lacking(int level);
 
-    /// Whether the member, when it was last connected, ran a version that knows this feature level.
+    /// Returns true if `member` supported the feature level when it was last connected.
     boolean knows(NodeId member, int level);
 
-    /// The data directories that may vote, as far as that is safe, by the numbers of their members; empty texts, or
-    /// nothing, where there is none (`raft`).
+    /// Returns the committed ids of the data directories that may vote, indexed by member number (`raft`). The
+    /// entry of a member without such a directory is an empty string, or missing.
     List<String> votingDirectories();
 
-    /// The oldest position that a replica or a checkpoint on its way still needs, bounded by configuration: the
-    /// leader logs `start` and deletes only below it. On a follower its own safe end: it deletes what the
-    /// leader's records say.
+    /// Returns the lowest position that a replica or an in-flight snapshot still needs, within the configured
+    /// limit. The leader logs a new start and deletes only below this position. A follower returns its own safe
+    /// end, and deletes as the leader's records instruct.
     long lowestNeeded();
 
     /// Saves the safe end for the next start. It is durable on return, unless the disk has no room for it.
@@ -96,64 +99,66 @@ public interface Replication extends AutoCloseable {
     /// `FailureDetector.leave` that this node is leaving.
     void drain(Runnable whenDrained);
 
-    /// Current status for people and tests. Immutable.
+    /// Returns an immutable view of the current status, for operators and tests.
     ReplicationView view();
 
     @Override
     void close();
 
-    /// Callbacks for changes.
+    /// Receives changes of the replication state.
     interface Listener {
-        /// The new safe end. Always increasing.
+        /// Called when the safe end advances.
         void safe(long safeEnd);
 
         void leadership(Leadership leadership);
 
-        /// `acknowledgement()` changed: what waits may now have to be answered.
+        /// Called when `acknowledgement()` changes, because waiting sends may now need a response.
         void acknowledgement(Acknowledgement acknowledgement);
 
-        /// The local log lost its tail, or was begun anew: everything derived from bytes at or above `position`
-        /// is void.
+        /// Called when the local log was truncated or reset. All state derived from bytes at or above `position` is
+        /// invalid.
         void truncated(long position);
 
-        /// The log now begins at `position`: everything below it is deleted. False if the derived state does
-        /// not reach that far; the listener then receives `emptied`.
+        /// Called when the log below `position` was deleted. Returns false if the derived state does not reach that
+        /// position; the listener then receives `emptied`.
         boolean begun(long position);
 
-        /// After `begun`: false only if no message below `position` outlives the log, so none has to be fetched.
+        /// Returns false only if no message below `position` outlives the log, so that no kept messages have to be
+        /// fetched. Called after `begun`.
         boolean mayKeepBelow(long position);
 
-        /// The log continues at `position`, or restarts there, and no state is left: all derived state is
-        /// invalid, and nothing can be served until `restored` or `truncated` provides the state.
+        /// Called when all derived state becomes invalid; the log continues or restarts at `position`. Nothing can
+        /// be served until `restored` or `truncated` provides the state.
         void emptied(long position);
 
-        /// Lets the listener read the state that `restored` will bring without blocking the lane. Called after
-        /// `emptied` at each tick, until it returns true, but not at the start.
+        /// Lets the listener decode the state that `restored` will deliver, without blocking the lane. Called at
+        /// each tick after `emptied` until it returns true, but not during startup.
         default boolean load(MemorySegment state) {
             return true;
         }
 
-        /// The log has come to `position`, and this leader's checkpoint is the state there. The log may begin
-        /// before, and all below `position` is safe. It should be durable when this returns. Until the latest
-        /// checkpoint is as young, it comes again at each start, before anything else.
+        /// Called when the log has reached `position`, with the leader's checkpoint of the state at that position.
+        /// The log may start earlier, and everything below `position` is committed. The state should be durable on
+        /// return. The call is repeated first at each startup, until the latest local checkpoint is at least as
+        /// recent.
         void restored(long position, MemorySegment state);
 
-        /// This member belongs to a newer generation now, whose log may go on differently.
+        /// Called when this member enters a newer generation, whose log may diverge from the local one.
         default void recovered() {}
 
-        /// This member is the leader and is about to transfer leadership: records appended during this call
-        /// reach the next leader.
+        /// Called on the leader just before it transfers leadership. Records appended during this call reach the
+        /// next leader.
         default void handsOver() {}
 
-        /// True: nothing may be appended from now on although this member is the leader, because it is
-        /// transferring leadership. False: appends may resume.
+        /// Called with true when the leader must stop appending because it is transferring leadership, and with
+        /// false when appends may resume.
         default void fenced(boolean isFenced) {}
 
-        /// This member stopped acknowledging because its own disk or lane does not keep up, or goes on again
-        /// (empty).
+        /// Called when this member stops acknowledging because its own disk or lane is stalled, and with an empty
+        /// string when it resumes.
         default void troubled(String why) {}
 
-        /// The disk failed or an invariant broke: the node must end.
+        /// Called when the disk has failed or an invariant is violated. The node must stop.
         void failed(IOException why);
     }
 }

@@ -14,7 +14,7 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
                 flush, Pace.defaults(), Shipping.defaults(), Limits.defaults(), Elections.defaults());
     }
 
-    /// Mode `raft`: how patient its members are, and when the preferred one gets its shard back.
+    /// The election timeouts, and the conditions for returning leadership to the preferred leader (`raft`).
     public record Elections(ConsensusConfig consensus, PreferredLeader.Limits preferred) {
         public static Elections defaults() {
             return new Elections(ConsensusConfig.defaults(), PreferredLeader.Limits.defaults());
@@ -23,16 +23,16 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
 
     /// Intervals and timeouts of replication.
     ///
-    /// - `heartbeat`: a leader's sign of life, carrying the safe end; also the heartbeat of every retry.
+    /// - `heartbeat`: the interval of a leader's heartbeats, which carry the safe end, and of all retries.
     /// - `retransmit`: data in flight is retransmitted after this long without progress.
     /// - `stall`: a replica without progress, or a local disk without a completed fsync, for this long counts as
     ///   stalled.
-    /// - `promotion`: how long a promotion waits for the other members' answers, each of its two rounds.
-    /// - `drain`: how long a leaving leader waits for its replicas to have everything.
+    /// - `promotion`: how long a promotion waits for the other members' responses, in each of its two rounds.
+    /// - `drain`: how long a leader that shuts down waits for its replicas to catch up.
     /// - `gather`: with `flush=sync` and under load, the interval between the starts of consecutive fsyncs.
     /// - `flushInterval`: with `flush=async`, how often the log is fsynced.
     /// - `served`: how long a response waits for every live member to serve the data that it refers to.
-    /// - `safeMark`: how often the safe end is remembered on disk, for the next start.
+    /// - `safeMark`: how often the safe end is saved to disk, for the next start.
     public record Pace(
             Duration heartbeat,
             Duration retransmit,
@@ -74,13 +74,13 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
         }
     }
 
-    /// Limits for the log bytes on their way to each replica.
+    /// Limits for the log bytes in flight to each replica.
     ///
-    /// - `chunkBytes`: the most log bytes in one message; one record may be larger and then travels alone.
-    /// - `passBytes`: the most shipped in one pass of the lane, so that catching up leaves room for clients.
-    /// - `inFlightBytes`: the most sent and not acknowledged, and the most queued in the network.
-    /// - `copyBytesPerSecond`: the most of the log that a replica has missed, while messages come and nothing waits
-    ///   for it; 0 is no limit.
+    /// - `chunkBytes`: the maximum log bytes per message; a larger record is sent alone.
+    /// - `passBytes`: the maximum sent in one pass of the lane, so that catching up leaves room for clients.
+    /// - `inFlightBytes`: the maximum sent but unacknowledged, and the maximum queued in the network.
+    /// - `copyBytesPerSecond`: the catch-up rate of a replica while messages arrive and no acknowledgement waits
+    ///   for it; 0 means unlimited.
     public record Shipping(int chunkBytes, int passBytes, int inFlightBytes, long copyBytesPerSecond) {
         public Shipping {
             if (copyBytesPerSecond < 0)
@@ -111,7 +111,7 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
     /// Limits for replicas that are behind, and for checkpoints.
     ///
     /// - `inSyncLagBytes`: a replica farther behind is not in sync, so it does not make a producer wait.
-    /// - `retainedBytes`: the log kept for a replica that is behind; farther behind it is begun anew from a
+    /// - `retainedBytes`: the log retained for a lagging replica; one that lags more is reset from a
     ///   checkpoint.
     /// - `checkpointBytes`: the largest checkpoint accepted from a leader.
     public record Limits(long inSyncLagBytes, long retainedBytes, int checkpointBytes) {

@@ -8,20 +8,20 @@ import java.util.Set;
 /// Provides a shard's replication with the zones of the nodes, and receives its measurements of this node's disk.
 /// Thread-safe.
 public interface Sites {
-    /// The members of each zone, if acknowledgements need two zones; else none.
+    /// Returns the members of each zone if acknowledgements require two zones; otherwise an empty list.
     default List<Set<NodeId>> acknowledgingZones() {
         return List.of();
     }
 
-    /// True if another node's last report says that it has relaxed `ack-zones = 2`.
+    /// Returns true if another node last reported that it has relaxed `ack-zones = 2`.
     default boolean isRelaxedElsewhere() {
         return false;
     }
 
-    /// Empty if it is not known.
+    /// Returns the member's zone; an empty string if it is unknown.
     String zoneOf(NodeId member);
 
-    /// False for a member outside of the zones that are preferred to lead.
+    /// Returns false if the member is outside the preferred leader zones.
     default boolean isInLeaderZone(NodeId member) {
         return true;
     }

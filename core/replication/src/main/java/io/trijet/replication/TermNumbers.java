@@ -7,14 +7,14 @@ public final class TermNumbers {
 
     private TermNumbers() {}
 
-    /// The lowest term above `known` that member `number` may open.
+    /// Returns a term above `known` that member `number` may open: its term in the next round.
     public static long next(long known, int number) {
         assert known >= 0 : "negative term " + known;
         assert number >= 0 && number < MEMBERS : "no such member " + number;
         return (known / MEMBERS + 1) * MEMBERS + number;
     }
 
-    /// The member that alone may open `term`. Term 0 was opened by nobody.
+    /// Returns the number of the only member that may open `term`, which must be positive.
     public static int opener(long term) {
         assert term > 0 : "no member can open term " + term;
         return (int) (term % MEMBERS);

@@ -5,7 +5,7 @@ import io.trijet.environment.NodeId;
 
 /// Result of a leadership transfer.
 public sealed interface TransferOutcome {
-    /// `to` leads in `term`, as far as this member knows.
+    /// The transfer succeeded: `to` is the leader of `term`, as far as this member knows.
     record Transferred(NodeId to, long term) implements TransferOutcome {}
 
     /// Leadership did not move. `why` describes the obstacle and what to do.

@@ -7,9 +7,9 @@ import java.util.Set;
 /// The nodes that should be voters of a shard and hold its replicas, according to the cluster state. Called on the
 /// shard's lane.
 public interface WantedVoters {
-    /// Empty if they are to stay as they are.
+    /// Returns the desired voters; empty if the voters should not change.
     Set<NodeId> wanted();
 
-    /// Whether the member is to have the shard's log.
+    /// Returns true if the member should hold a replica of the shard.
     boolean keeps(NodeId member);
 }

@@ -11,17 +11,18 @@ import java.util.stream.LongStream;
 ///
 /// Clocks are compared by their origins: the time that each shows when this node's monotonic clock is at 0.
 final class ClockAgreement {
-    /// Clocks that differ by no more agree. Time servers keep them within milliseconds; the rest is for what the
-    /// comparison itself can be wrong by.
+    /// The maximum difference between clocks that agree. Time servers keep clocks within milliseconds; the
+    /// remainder allows for measurement error.
     static final long TOLERANCE_MILLIS = 1_000;
 
     private ClockAgreement() {}
 
-    /// The agreed origin: `own` if it is part of the majority, otherwise the median of those that agree. Empty if
-    /// no majority of `members` agrees, or if no two clocks do. Unreachable members still
+    /// Returns the agreed clock origin: `own` if it is part of the majority, otherwise the median of the clocks
+    /// that agree. Empty if no majority of `members` agrees, or if no two clocks do. Unreachable members still
     /// count toward `members`.
     static OptionalLong of(long own, Collection<Long> others, int members) {
-        // A cluster's last member is still connected to those that have just left.
+        // Require two clocks, because a cluster's last member may still be connected to nodes that were just
+        // removed.
         int majority = Math.max(2, members / 2 + 1);
         long[] origins = LongStream.concat(LongStream.of(own), others.stream().mapToLong(Long::longValue))
                 .sorted()
@@ -36,13 +37,15 @@ final class ClockAgreement {
         return agreed;
     }
 
-    /// True if another clock contradicts `own`, and a member that has not reported its clock could still decide.
+    /// Returns true if another clock disagrees with `own`, and a member that has not reported its clock could still
+    /// decide.
     static boolean isDisputed(long own, Collection<Long> others, int members) {
         return others.size() + 1 < members
                 && others.stream().anyMatch(other -> Math.abs(other - own) > TOLERANCE_MILLIS);
     }
 
-    /// The time that others have from a majority, for a node that has none. Empty if there is none, or if they differ.
+    /// Returns the median of the majority-confirmed times that other members report, for a node that has no such
+    /// time itself. Empty if none was reported, or if they disagree.
     static OptionalLong ofKnown(List<Long> origins) {
         var sorted = origins.stream().mapToLong(Long::longValue).sorted().toArray();
         boolean isOne = sorted.length > 0 && sorted[sorted.length - 1] - sorted[0] <= TOLERANCE_MILLIS;

@@ -20,12 +20,13 @@ import java.util.function.Supplier;
 /// Owned by the lane `node`. A slow response is ignored. A member whose version does not listen on this channel never
 /// responds: it is queried for a while after each connection, and its clock remains unknown.
 final class ClockExchange implements Network.Receiver {
-    /// No shard can have this name.
+    /// The name of the network channel, which cannot collide with a shard's name.
     static final String CHANNEL = "wall clocks";
 
     private static final int MAX_REQUESTS = 10;
 
-    /// A new leader asks many times a second, so the number of requests alone does not show that no response comes.
+    /// The minimum time without a response before a member is considered unresponsive. The request count alone is
+    /// not enough, because a new leader sends many requests per second.
     private static final long MIN_SILENCE_NANOS = 2_000_000_000L;
 
     private static final long SLOWEST_ANSWER_NANOS = 500_000_000L;
@@ -38,8 +39,8 @@ final class ClockExchange implements Network.Receiver {
     private final Runnable whenAnswered;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
 
-    /// A connected member: how many requests it has not answered and when the first of them was sent, and the origins
-    /// (see `ClockRule`) of its clock and of the time that it knows.
+    /// A connected member: the number of outstanding requests, the send time of the first of them, and the origins
+    /// (see `ClockRule`) of its wall clock and of its majority-confirmed time.
     private record Peer(int unanswered, long askedNanos, Optional<Long> originMillis, Optional<Long> knownOrigin) {
         private static final Peer NEW = new Peer(0, 0, Optional.empty(), Optional.empty());
 
@@ -69,21 +70,21 @@ final class ClockExchange implements Network.Receiver {
         network.onReceive(CHANNEL, lane, this);
     }
 
-    /// The origins of the clocks that are known, of members that are connected.
+    /// Returns the wall-clock origins that connected members have reported.
     List<Long> origins() {
         return connected.values().stream()
                 .flatMap(peer -> peer.originMillis.stream())
                 .toList();
     }
 
-    /// The origins of the times that connected members have from a majority.
+    /// Returns the origins of the majority-confirmed times that connected members have reported.
     List<Long> knownOrigins() {
         return connected.values().stream()
                 .flatMap(peer -> peer.knownOrigin.stream())
                 .toList();
     }
 
-    /// True once some member is connected, and each has reported its clock or is not going to.
+    /// Returns true if at least one member is connected, and each has reported its clock or is unresponsive.
     boolean haveAllAnswered() {
         return !connected.isEmpty()
                 && connected.values().stream()
@@ -113,7 +114,8 @@ final class ClockExchange implements Network.Receiver {
             meter.add(ReplicationMetric.MALFORMED, 1);
         } else if (message.get().isRequest()) {
             send(from, false, message.get().askedNanos());
-            // It speaks this: it may have been asked in vain while it was starved.
+            // The member supports this protocol; it may have missed earlier requests while it was starved of CPU
+            // time.
             connected.computeIfPresent(from, (_, peer) -> peer.responsive());
         } else {
             answered(from, message.get());
@@ -137,7 +139,7 @@ final class ClockExchange implements Network.Receiver {
         if (isExact) whenAnswered.run();
     }
 
-    /// It may be another process than before, and of another version.
+    /// Resets the member's state and requests its clock, since it may have restarted with another version.
     @Override
     public void connected(NodeId member) {
         connected.put(member, Peer.NEW);

@@ -21,13 +21,13 @@ record ClockMemory(long used, long judged, boolean isKnown, ObservedTime observe
     static final int MAX_BYTES = OBSERVED + ObservedTime.MAX_BYTES;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
-    /// The time that goes on, for a process whose wall clock has this origin.
+    /// Returns the saved clock choice if it is still valid for a process whose wall clock has the origin `own`.
     Optional<ClockRule.Choice> choice(long own, long nanos) {
         boolean isSame = isKnown && ClockRule.isNear(own, judged);
         return isSame ? Optional.of(ClockRule.Choice.of(used, own, nanos)) : Optional.empty();
     }
 
-    /// Whether a later process would go on with the same time.
+    /// Returns true if a restarted process would use the same time with either saved state.
     boolean isLike(ClockMemory other) {
         return isKnown == other.isKnown && ClockRule.isNear(used, other.used) && ClockRule.isNear(judged, other.judged);
     }
@@ -42,7 +42,7 @@ record ClockMemory(long used, long judged, boolean isKnown, ObservedTime observe
         return bytes;
     }
 
-    /// Of bytes that `encode` wrote, and more behind them.
+    /// Decodes the output of `encode`, ignoring trailing bytes.
     static ClockMemory decode(MemorySegment bytes) {
         return new ClockMemory(
                 bytes.get(LONG, 0),

@@ -21,7 +21,7 @@ record ClockMessage(boolean isRequest, long askedNanos, long wallMillis, Optiona
     private static final long UNKNOWN = -1;
     private static final byte REQUEST = 1, ANSWER = 2;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-    /// Year 9999: with more, sums could overflow.
+    /// The latest accepted timestamp, the end of the year 9999. Larger values could overflow in sums.
     private static final long LATEST_MILLIS = 253_402_300_799_999L;
 
     MemorySegment encode() {
@@ -33,7 +33,7 @@ record ClockMessage(boolean isRequest, long askedNanos, long wallMillis, Optiona
         return bytes;
     }
 
-    /// Empty for bytes that say nothing of the kind.
+    /// Decodes a message; empty if the bytes are malformed.
     static Optional<ClockMessage> decode(MemorySegment bytes) {
         if (bytes.byteSize() < BYTES) return Optional.empty();
         byte kind = bytes.get(ValueLayout.JAVA_BYTE, 0);

@@ -9,29 +9,31 @@ import java.util.OptionalLong;
 /// A clock is represented by its origin: the time that it shows when the node's monotonic clock is at 0. The origin
 /// changes only when the wall clock is set or adjusted.
 final class ClockRule {
-    /// A wall clock that differs by no more was corrected by a time server, and is followed.
+    /// The largest wall-clock change that is treated as a time server's correction, and followed immediately.
     static final long CORRECTION_MILLIS = 500;
-    /// With nobody to compare with, a jump of the wall clock is believed after this time: the time before was wrong, or
-    /// the machine was suspended.
+    /// The delay after which a wall-clock jump is accepted if there are no other clocks to compare with. Either the
+    /// earlier time was wrong, or the machine was suspended.
     static final Duration BELIEVED_AFTER = Duration.ofMinutes(10);
-    /// A clock is not called wrong for being so little behind what this node has stored.
+    /// How far a clock may be behind this node's stored time before it is considered wrong.
     static final long BEHIND_MILLIS = 60_000;
 
-    /// The members' time is steadier than each comparison with it.
+    /// The largest change of the agreed time that is ignored as measurement jitter.
     private static final long PRECISION_MILLIS = 100;
 
     private ClockRule() {}
 
-    /// Times known at `nanos`, as origins: the own wall clock's, the one that a majority of members agree on, and one
-    /// that has certainly come, by what this node has stored. `isKnown`: the time in use is from a majority.
+    /// The clock origins observed at `nanos`: that of this node's wall clock, the one that a majority agrees on,
+    /// and a lower bound derived from this node's stored state. `isKnown` is true if a majority has confirmed the
+    /// time in use.
     record Seen(long own, OptionalLong agreed, boolean isKnown, long certain, long nanos) {
         private boolean isBehind(long wall) {
             return ClockRule.isBehind(wall, certain);
         }
     }
 
-    /// Chosen time. `used` is the origin of the time that the node goes by. `judged` is what the own wall clock was
-    /// when that was decided; another value, `jumped`, was first seen at `jumpedAtNanos`.
+    /// The chosen time. `used` is the origin of the time that the node uses, and `judged` the origin of its wall
+    /// clock when the choice was made. `jumped` is the wall clock's origin after a jump, first seen at
+    /// `jumpedAtNanos`.
     record Choice(long used, long judged, long jumped, long jumpedAtNanos) {
         static Choice of(long used, long own, long nanos) {
             return new Choice(used, own, own, nanos);
@@ -42,8 +44,8 @@ final class ClockRule {
         }
     }
 
-    /// At startup, before any other member has responded. `stored` continues from the time when the data was last
-    /// in use.
+    /// Chooses the time at startup, before any other member has responded. `stored` is the origin that continues
+    /// from the time when the data was last in use.
     static Choice first(long own, long stored, long certain, long nanos) {
         return Choice.of(isBehind(own, certain) ? stored : own, own, nanos);
     }
@@ -51,7 +53,7 @@ final class ClockRule {
     static Choice next(Choice before, Seen seen) {
         if (seen.agreed.isPresent()) return Choice.of(agreed(before, seen), seen);
         if (isNear(seen.own, before.used)) return Choice.of(seen.own, seen);
-        // It is the same wrong clock as before.
+        // The wall clock is still wrong by the same amount.
         if (isNear(seen.own, before.judged)) return Choice.of(before.used, seen);
         boolean isPutRight = !seen.isKnown && seen.isBehind(before.judged) && !seen.isBehind(seen.own);
         if (isPutRight) return Choice.of(seen.own, seen);

@@ -7,23 +7,23 @@ import java.time.temporal.ChronoUnit;
 
 /// A warning about a node's clock for operators, including the remedy. Pure.
 record ClockWarning(Kind kind, String text) {
-    /// Shorter outages are no reason to ask an operator: deletion waits for so long only.
+    /// The shortest unconfirmed outage that causes a warning. An outage delays deletion only by its own length.
     static final Duration LONG_GAP = Duration.ofHours(1);
 
     private static final String CONFIRM = "if the clock is correct, run 'trijet node confirm-clock'";
 
     enum Kind {
         NONE,
-        /// Other than most members' clocks.
+        /// The clock differs from the clocks of most members.
         APART,
-        /// Set while nobody could be asked, or behind what is stored.
+        /// The clock was changed while no other member could confirm it, or is behind the stored time.
         DOUBTED,
-        /// Ahead of what is stored by an outage, or because it is wrong.
+        /// The clock is ahead of the stored time, either after an outage or because it is wrong.
         UNCONFIRMED
     }
 
-    /// `shownMillis` is the wall clock, `usedMillis` the time that the node goes by, `gapMillis` how much of that
-    /// nobody saw pass. `isAgreed`: a majority of members says so.
+    /// Returns the warning for a wall clock that shows `shownMillis` while the node uses `usedMillis`. `gapMillis`
+    /// is the elapsed time that no member observed. `isAgreed` is true if a majority agrees on the time in use.
     static ClockWarning of(long shownMillis, long usedMillis, long gapMillis, boolean isAgreed) {
         long aheadMillis = shownMillis - usedMillis;
         if (!ClockRule.isNear(shownMillis, usedMillis)) {

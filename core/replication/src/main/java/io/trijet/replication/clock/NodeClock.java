@@ -44,7 +44,8 @@ public final class NodeClock implements Clock {
     private volatile TimeInUse time;
     private volatile boolean isAgreed;
     private volatile boolean isCompared;
-    /// A majority has agreed on the time in use, or a member that knows the time has reported it.
+    /// Whether the time in use is confirmed: a majority has agreed on it, or a member with a confirmed time has
+    /// reported it.
     private boolean isKnown;
     private ClockMemory saved;
     private ClockWarning.Kind warned = ClockWarning.Kind.NONE;
@@ -52,7 +53,8 @@ public final class NodeClock implements Clock {
     private long seconds;
     private boolean isClosed;
 
-    /// `members` is how many nodes the cluster has now. Reads until when the data directory was in use.
+    /// Creates the clock, and reads when the data directory was last in use. `members` supplies the current number
+    /// of nodes in the cluster.
     public NodeClock(Environment environment, IntSupplier members) throws IOException {
         this.environment = environment;
         this.members = members;
@@ -73,12 +75,14 @@ public final class NodeClock implements Clock {
         saved = memory();
     }
 
-    /// True if nothing says when the data was last in use: it is new, or an earlier version used it.
+    /// Returns true if the data directory has no saved clock state, because it is new or was used by an earlier
+    /// version.
     public boolean remembersNothing() {
         return file.found().isEmpty();
     }
 
-    /// The data was still in use when a message of this time was stored. Before `start`, if it remembers nothing.
+    /// Uses a stored message's timestamp as the time at which the data was last in use. Call before `start`, and
+    /// only if there is no saved clock state.
     public void lastStored(long storeMillis) {
         if (storeMillis <= newestStoredMillis) return;
         newestStoredMillis = storeMillis;
@@ -86,7 +90,7 @@ public final class NodeClock implements Clock {
         time = TimeInUse.begin(ObservedTime.whole(storeMillis), true, ownOrigin(nanos), nanos);
     }
 
-    /// The environment with this clock.
+    /// Returns a copy of the environment that uses this clock.
     public Environment environment() {
         return new Environment(
                 this,
@@ -100,7 +104,7 @@ public final class NodeClock implements Clock {
                 environment.tuning());
     }
 
-    /// Begins to compare with other members. Any thread, once.
+    /// Starts comparing clocks with the other members. Call once, from any thread.
     public void start() {
         exchange.start(lane);
         lane.post(this::tick);
@@ -133,13 +137,13 @@ public final class NodeClock implements Clock {
         if (!memory().isLike(saved)) save();
     }
 
-    /// False while this process uses its own wall clock and has not yet compared it with the members' clocks, or needs
-    /// another member's to settle a dispute. Any thread.
+    /// Returns false while this process uses its own wall clock and has not yet compared it with the members'
+    /// clocks, or needs another member's clock to resolve a disagreement. Thread-safe.
     public boolean isCompared() {
         return isCompared || members.getAsInt() == 1;
     }
 
-    /// Asks the members now, instead of in a second or two. Any thread.
+    /// Requests the members' clocks now, without waiting for the next periodic request. Thread-safe.
     public void compare() {
         lane.post(() -> {
             if (isClosed) return;
@@ -175,17 +179,17 @@ public final class NodeClock implements Clock {
     }
 
     private void gauge(ReplicationMetric metric, long millis) {
-        // A clock may be wrong by more than fits: then it is the most that does.
+        // The conversion saturates if the clock error is too large to express in nanoseconds.
         environment.meter().set(metric, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /// What is wrong with this node's clock, and what to do; empty if nothing is. Any thread.
+    /// Returns the problem with this node's clock and its remedy; empty if there is none. Thread-safe.
     public Optional<String> trouble() {
         return Optional.of(warning().text()).filter(text -> !text.isEmpty());
     }
 
-    /// An operator confirms that this node's wall clock is correct. `rejection` receives, on the lane `node`, the
-    /// reason why the confirmation is rejected; empty if it is accepted. Any thread.
+    /// Applies an operator's confirmation that this node's wall clock is correct. `rejection` receives, on the lane
+    /// `node`, the reason why the confirmation is rejected; empty if it is accepted. Thread-safe.
     public void confirm(Consumer<Optional<String>> rejection) {
         lane.post(() -> {
             long nanos = wall.nanos();
@@ -222,7 +226,7 @@ public final class NodeClock implements Clock {
         throw new UncheckedIOException("cannot write the clock state", why);
     }
 
-    /// Remembers until when the data was in use. Any thread, once.
+    /// Saves the time until which the data was in use, and closes the file. Call once, from any thread.
     public void close() {
         lane.post(this::end);
     }

@@ -25,7 +25,7 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
     private static final int COUNT = 8, GAPS = 10, GAP_BYTES = 16;
 
     record Gap(long fromMillis, long toMillis) {
-        /// How much of it lies between two times.
+        /// Returns the length of this gap's overlap with the interval from `from` to `to`.
         private long within(long from, long to) {
             return Math.max(0, Math.min(toMillis, to) - Math.max(fromMillis, from));
         }
@@ -36,28 +36,29 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         if (gaps.size() > MAX_GAPS) throw new IllegalArgumentException(gaps.size() + " gaps");
     }
 
-    /// All time until then is known to have passed.
+    /// Returns an observed time without gaps up to `untilMillis`.
     static ObservedTime whole(long untilMillis) {
         return new ObservedTime(untilMillis, List.of());
     }
 
-    /// A process began when the clock showed `startMillis`. A clock that was put back takes gaps back with it.
+    /// Returns the observed time for a process that started at `startMillis`, with a gap for the downtime. If the
+    /// clock was set back, the gaps are clipped at `startMillis`.
     ObservedTime resumedAt(long startMillis) {
         var next = new ArrayList<Gap>();
         for (var gap : gaps)
             if (gap.fromMillis < startMillis) next.add(new Gap(gap.fromMillis, Math.min(gap.toMillis, startMillis)));
         if (startMillis > untilMillis) next.add(new Gap(untilMillis, startMillis));
-        // The two oldest become one: what lies between them is old enough, or counts as younger.
+        // Merge the two oldest gaps. At worst, this underestimates the age of old data.
         if (next.size() > MAX_GAPS) next.set(0, new Gap(next.getFirst().fromMillis, next.remove(1).toMillis));
         return new ObservedTime(startMillis, next);
     }
 
-    /// The same process has run until then.
+    /// Returns this observed time extended to `nowMillis` without a new gap, for a process that kept running.
     ObservedTime until(long nowMillis) {
         return new ObservedTime(nowMillis, gaps);
     }
 
-    /// How long ago `datedMillis` was, at least.
+    /// Returns a lower bound for the age of the timestamp `datedMillis`, which excludes the gaps.
     long ageMillis(long datedMillis, long nowMillis) {
         long age = nowMillis - datedMillis;
         for (var gap : gaps) age -= gap.within(datedMillis, nowMillis);
@@ -68,7 +69,7 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         return gaps.stream().mapToLong(gap -> gap.toMillis - gap.fromMillis).sum();
     }
 
-    /// A time that has certainly come when the clock shows `untilMillis`.
+    /// Returns a lower bound for the real time when the clock shows `untilMillis`.
     long certainMillis() {
         return untilMillis - gapMillis();
     }
@@ -84,7 +85,7 @@ record ObservedTime(long untilMillis, List<Gap> gaps) {
         return bytes;
     }
 
-    /// Of bytes that `encode` wrote, and more behind them.
+    /// Decodes the output of `encode`, ignoring trailing bytes.
     static ObservedTime decode(MemorySegment bytes) {
         var gaps = new ArrayList<Gap>();
         int count = Math.min(MAX_GAPS, Short.toUnsignedInt(bytes.get(SHORT, COUNT)));

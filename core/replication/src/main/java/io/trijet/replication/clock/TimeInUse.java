@@ -17,7 +17,8 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return millis - nanos / NANOS_PER_MILLI;
     }
 
-    /// A process begins, whose data directory was in use until `before`. `wasKnown`: at a time that was known.
+    /// Returns the time for a starting process, whose data directory was in use until the end of `before`.
+    /// `wasKnown` is true if the time was confirmed then.
     static TimeInUse begin(ObservedTime before, boolean wasKnown, long ownOrigin, long nanos) {
         long stored = originOf(before.untilMillis(), nanos);
         var choice = ClockRule.first(ownOrigin, stored, wasKnown ? stored : stored - before.gapMillis(), nanos);
@@ -28,18 +29,18 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return choice.used() + nanos / NANOS_PER_MILLI;
     }
 
-    /// With all gaps: for ages.
+    /// Returns the observed time at `nanos` with all gaps, for computing ages.
     ObservedTime observedAt(long nanos) {
         return before.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
     }
 
-    /// With the gaps since the time was last known.
+    /// Returns the observed time at `nanos` with only the gaps since the time was last confirmed.
     ObservedTime unconfirmedAt(long nanos) {
         var open = trustedOrigin.isPresent() ? ObservedTime.whole(before.untilMillis()) : before;
         return open.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
     }
 
-    /// The origin of a time that has certainly come at `nanos`.
+    /// Returns a lower bound for the real time at `nanos`, as a clock origin.
     long certainOrigin(long nanos) {
         return originOf(unconfirmedAt(nanos).certainMillis(), nanos);
     }
@@ -48,8 +49,9 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return new TimeInUse(next, before, sinceNanos, trustedOrigin);
     }
 
-    /// The members say that this is the time. That confirms an outage that began at a known time. A gap stays if a
-    /// clock that was behind, or may have been, dated anything before it. `isKnown`: the time in use was known.
+    /// Returns the state after the members have agreed on the time `next`. The agreement confirms an outage that
+    /// started at a confirmed time. A gap remains if timestamps before it came from a clock that may have been
+    /// behind. `isKnown` is true if the time in use was already confirmed.
     TimeInUse agreed(ClockRule.Choice next, boolean isKnown, long nanos) {
         boolean wasRight = isKnown
                 || (trustedOrigin.isPresent()
@@ -57,7 +59,8 @@ record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, 
         return known(next, (wasRight ? before : with(next).observedAt(nanos)).gaps(), nanos);
     }
 
-    /// This is the time, and all that passed by it did, but for the `lasting` gaps.
+    /// Returns a state in which `choice` is the confirmed time, and all earlier time counts as elapsed except for
+    /// the `lasting` gaps.
     static TimeInUse known(ClockRule.Choice choice, List<ObservedTime.Gap> lasting, long nanos) {
         long millis = choice.used() + nanos / NANOS_PER_MILLI;
         var observed = new ObservedTime(millis, lasting).resumedAt(millis);

@@ -76,7 +76,7 @@ public final class FailureDetector {
         publish();
     }
 
-    /// Starts to send heartbeats and to judge the others. Any thread, once.
+    /// Starts sending heartbeats and monitoring the other members. Call once, from any thread.
     public void start() {
         environment.network().onReceive(CHANNEL, lane, new Incoming());
         lane.post(() -> {
@@ -86,8 +86,8 @@ public final class FailureDetector {
         });
     }
 
-    /// Health of one member; for this node itself, whether it keeps up. A member that has left, or is not known
-    /// yet, is DOWN, without any time of silence. Any thread.
+    /// Returns the health of a member; for this node, whether its disk and lanes keep up. A removed or unknown
+    /// member is DOWN, with a silence of zero. Thread-safe.
     public MemberHealth health(NodeId member) {
         var known = picture.get(member);
         if (known != null) return known;
@@ -95,7 +95,7 @@ public final class FailureDetector {
         return new MemberHealth(State.DOWN, "it is not a member of the cluster", now);
     }
 
-    /// Members came or left (`Membership.become`). Any thread.
+    /// Updates the monitored members (see `Membership.become`). Thread-safe.
     public void become(List<Optional<NodeId>> numbered, NodeId leader) {
         lane.post(() -> {
             membership.become(numbered, leader);
@@ -109,46 +109,46 @@ public final class FailureDetector {
         });
     }
 
-    /// Health of every member, in order, this node included. Any thread.
+    /// Returns the health of all members including this node, in member order. Thread-safe.
     public SequencedMap<NodeId, MemberHealth> all() {
         return picture;
     }
 
-    /// What a member said last of who leads each shard, by the shard's number, if it is ALIVE; else nothing.
-    /// Any thread.
+    /// Returns the leaders that `member` last reported, indexed by shard number; empty unless the member is ALIVE.
+    /// Thread-safe.
     public List<LeaderClaim> claims(NodeId member) {
         return claims.getOrDefault(member, List.of());
     }
 
-    /// Whether the member, or this node itself, is to lead nothing if others can: it is about to be stopped, or
-    /// unfit. Any thread.
+    /// Returns true if the member, which may be this node, should leave all leadership to others because it is
+    /// about to shut down or is unfit to lead. Thread-safe.
     public boolean yields(NodeId member) {
         return yielding.containsKey(member);
     }
 
-    /// For people: why the member is to lead nothing. Empty if it may. Any thread.
+    /// Returns the human-readable reason why the member yields leadership; empty if it does not. Thread-safe.
     public String whyYields(NodeId member) {
         return yielding.getOrDefault(member, "");
     }
 
-    /// Sets the source of the leader claims that are sent to the other members. Called on the lane `node`, with
-    /// each heartbeat.
+    /// Sets the source of the leader claims that are sent to the other members. `leads` is called on the lane
+    /// `node`, with each heartbeat.
     public void claim(Supplier<List<LeaderClaim>> leads) {
         ownClaims = leads;
     }
 
-    /// Notifies `listener`, on `target`, whenever a member's state or the reason for it changes. Any thread.
+    /// Notifies `listener`, on `target`, whenever a member's state or the reason for it changes. Thread-safe.
     public void onChange(Lane target, Listener listener) {
         lane.post(() -> subscriptions.add(new Subscription(target, listener)));
     }
 
-    /// From now on `task` runs on the lane `node` after each look at the members, twice per heartbeat,
-    /// until this node leaves. Any thread.
+    /// Registers a task that runs on the lane `node` after each health check, twice per heartbeat, until this node
+    /// shuts down. Thread-safe.
     public void afterLook(Runnable task) {
         lane.post(() -> afterLook.add(task));
     }
 
-    /// How late the last look began. On the lane `node`.
+    /// Returns how late the last health check started. Must be called on the lane `node`.
     public long lagNanos() {
         return lagNanos;
     }
@@ -158,7 +158,7 @@ public final class FailureDetector {
     }
 
     /// Reports what prevents `source` (a shard, a lane) from keeping up, such as a stalled disk or a lagging lane;
-    /// empty once it has recovered. The other members are notified and suspect this node. Any thread.
+    /// empty once it has recovered. The other members are notified and suspect this node. Thread-safe.
     public void report(String source, Optional<String> trouble) {
         lane.post(() -> {
             if (trouble.isPresent()) troubles.put(source, trouble.get());
@@ -169,7 +169,7 @@ public final class FailureDetector {
 
     /// Reports why this node is unfit to lead, on behalf of `source` (a shard); empty once it is fit again. While
     /// any source reports a reason, the node yields all leadership but continues its other work; the other members
-    /// learn of it with the next heartbeat. Any thread.
+    /// learn of it with the next heartbeat. Thread-safe.
     public void yieldWhile(String source, Optional<String> why) {
         lane.post(() -> {
             if (why.isPresent()) unfit.put(source, why.get());
@@ -179,18 +179,18 @@ public final class FailureDetector {
     }
 
     /// Notifies the other members that this node yields all leadership until it restarts, because it is about to
-    /// shut down. It continues its other work. Any thread.
+    /// shut down. It continues its other work. Thread-safe.
     public void yieldLeads() {
         intend(NodeHeartbeat.Intent.YIELDS);
     }
 
-    /// Takes that back, because no other node could take over. Any thread.
+    /// Cancels `yieldLeads`, because no other node could take over. Thread-safe.
     public void stay() {
         intend(NodeHeartbeat.Intent.STAYS);
     }
 
     /// Notifies the other members that this node is shutting down, so that it is DOWN immediately. Nothing is sent
-    /// afterwards. Any thread.
+    /// afterwards. Thread-safe.
     public void leave() {
         intend(NodeHeartbeat.Intent.LEAVES);
     }
@@ -259,7 +259,7 @@ public final class FailureDetector {
             var judgement = HealthRule.judge(member.signs(now), config, member.patience.factor());
             boolean isDownStill =
                     judgement.state() == State.DOWN && member.judgement.state() == State.DOWN && !member.hasLeft();
-            // The first reason is the one worth knowing.
+            // A member that stays DOWN keeps its first reason, which is the most informative.
             if (isDownStill || judgement.equals(member.judgement)) continue;
             var before = member.judgement;
             member.judgement = judgement;
@@ -328,7 +328,7 @@ public final class FailureDetector {
                 : new MemberHealth(State.SUSPECT, trouble(), now);
     }
 
-    /// Callback for changes.
+    /// Receives changes of a member's health.
     public interface Listener {
         void changed(NodeId member, MemberHealth health);
     }
@@ -372,11 +372,11 @@ public final class FailureDetector {
             return intent == NodeHeartbeat.Intent.LEAVES;
         }
 
-        /// False for a heartbeat that is older than one already received.
+        /// Records a heartbeat. Returns false, and ignores it, unless it is newer than those already received.
         boolean receive(NodeHeartbeat heartbeat, long now) {
             boolean late = everHeard && heartbeat.boot() == boot && heartbeat.sequence() <= sequence;
             if (late) return false;
-            // The same process, on the same connection: it was there all the time.
+            // The process and the connection are unchanged, so the member was alive throughout the silence.
             if (everHeard && heartbeat.boot() == boot && !broken)
                 patience.silenceEnded(silentNanos(now), downNanos, now);
             boot = heartbeat.boot();

@@ -14,7 +14,8 @@ public final class HealthRule {
 
     public record Judgement(State state, String reason) {}
 
-    /// `patience`: how many times longer than configured silence is borne. A broken connection is no silence.
+    /// Returns the member's health. `patience` multiplies the configured timeouts for silence, but not the timeout
+    /// for a lost connection.
     public static Judgement judge(Signs signs, DetectorConfig config, int patience) {
         if (signs.left()) return new Judgement(State.DOWN, "left");
         var silence = bySilence(signs, config, patience);

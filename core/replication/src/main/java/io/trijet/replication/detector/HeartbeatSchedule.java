@@ -8,12 +8,12 @@ import java.time.Duration;
 public final class HeartbeatSchedule {
     private HeartbeatSchedule() {}
 
-    /// How many heartbeats there have been by `nowNanos`, counted from the clock's zero.
+    /// Returns the number of whole intervals between the clock's zero and `nowNanos`.
     static long count(long nowNanos, Duration interval) {
         return Math.floorDiv(nowNanos, interval.toNanos());
     }
 
-    /// The first heartbeat after `nowNanos`.
+    /// Returns the time of the first heartbeat after `nowNanos`.
     public static long after(long nowNanos, Duration interval) {
         return (count(nowNanos, interval) + 1) * interval.toNanos();
     }

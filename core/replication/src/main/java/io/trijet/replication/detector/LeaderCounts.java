@@ -7,9 +7,9 @@ import io.trijet.environment.NodeId;
 ///
 /// Clients that fetch a route while one node leads every shard have no alternative broker when that node dies.
 public interface LeaderCounts {
-    /// This node leads more shards than it should, and this one is the one to go.
+    /// Returns true if this node leads too many shards, and this shard is the one to transfer.
     boolean isTooMuch();
 
-    /// How many shards the member leads.
+    /// Returns the number of shards that the member leads.
     int of(NodeId member);
 }

@@ -38,7 +38,8 @@ record NodeHeartbeat(
             throw new IllegalArgumentException(leads.size() + " broker names in a heartbeat");
     }
 
-    /// Intention of the sender: to stay, to end now, or to lead nothing because it will be stopped or is unfit.
+    /// The sender's intention: to keep running, to shut down now, or to yield all leadership because it will shut
+    /// down or is unfit to lead.
     enum Intent {
         STAYS(1),
         LEAVES(2),
@@ -80,7 +81,7 @@ record NodeHeartbeat(
         return bytes;
     }
 
-    /// Empty if the bytes are not a heartbeat spoken here.
+    /// Decodes a heartbeat; empty if it is malformed or has an unsupported version.
     static Optional<NodeHeartbeat> decode(MemorySegment bytes) {
         if (bytes.byteSize() < LEADS) return Optional.empty();
         int shards = Short.toUnsignedInt(bytes.get(SHORT, SHARDS));

@@ -28,10 +28,10 @@ import java.util.stream.Collectors;
 
 /// The voting configurations in this member's log (`raft`).
 ///
-/// Owned by the shard's lane. A configuration takes effect as soon as its record is appended here, safe or not, and is
+/// Owned by the shard's lane. A configuration takes effect as soon as its record is appended, committed or not, and is
 /// reverted if that record is truncated. The last configuration known to be committed is therefore kept, plus one after
-/// it: a leader appends another only after the previous one is safe. Both are on disk before the record is written to
-/// the log, so that startup never has to search the log for them.
+/// it: a leader appends another only after the previous one is committed. Both are on disk before the record is
+/// written to the log, so that startup never has to search the log for them.
 ///
 /// Both sides of a forced recovery can assign the same number to different nodes. A vote belongs to the node that the
 /// configuration names, so a *reassigned* number does not count until it has left the voters and joined them again.
@@ -48,8 +48,9 @@ public final class ConfigurationHistory {
     private LoggedConfiguration settled;
     private Optional<LoggedConfiguration> latest = Optional.empty();
 
-    /// `logEnd`: what the log has not got, because the process ended before it was written, does not hold.
-    /// `isListed`: the members' numbers come from the cluster's node list, not from this node's configuration file.
+    /// Loads the saved configurations, and drops one whose record ends beyond `logEnd` because the process stopped
+    /// before writing it. `isListed` is true if member numbers come from the cluster's node list rather than from
+    /// this node's configuration file.
     public ConfigurationHistory(Disk memory, Membership membership, long logEnd, BooleanSupplier isListed)
             throws IOException {
         this.isListed = isListed;
@@ -57,23 +58,24 @@ public final class ConfigurationHistory {
         file = DuplicatedValue.open(memory, FILE);
         settled = formedWith(membership);
         if (file.value().isPresent()) read(file.value().get());
-        // Now there is room for it on the disk, which there may not be when the voters change.
+        // Allocate the file now, because the disk may be full when the voters change.
         else save();
         var _ = cutTo(logEnd);
     }
 
-    /// For a member that has never run and is given another cluster's log, which ends here in `term`: these members
-    /// replace the voters of that cluster. Durable on return.
+    /// Initializes the configuration of a new member that is given another cluster's log, which ends at `end` in
+    /// `term`. `members` replace the voters of that cluster. Durable on return.
     public static void beginAt(Disk memory, List<NodeId> members, long term, long end) throws IOException {
         var names = members.stream().map(NodeId::name).toList();
         var all = VotingConfiguration.ofFirst(members.size()).endingAt(end);
         var to = new BigEndianWriter(DuplicatedValue.MAX_BYTES).putByte(1);
-        // Newer than any record in that log, and older than all of this cluster's.
+        // This configuration is newer than any record in the restored log, and older than all of this cluster's.
         new LoggedConfiguration(term + 1, all, names).write(to);
         DuplicatedValue.open(memory, FILE).write(to.written().toArray(ValueLayout.JAVA_BYTE));
     }
 
-    /// What holds until another one is logged; not known to a directory that came later.
+    /// Returns the initial configuration, which applies until another is logged. It is marked as unknown for a
+    /// directory that was created after the bootstrap.
     private static LoggedConfiguration formedWith(Membership membership) {
         var formed = membership.initialMembers().keySet();
         boolean isKnown = !formed.isEmpty() && membership.members().containsAll(formed);
@@ -96,17 +98,17 @@ public final class ConfigurationHistory {
         }
     }
 
-    /// False for a directory that replaced a lost one, until it receives the voting configuration.
+    /// Returns false for a directory that replaced a lost one, until it receives the voting configuration.
     public boolean isKnown() {
         return latest.isPresent() || settled.isKnown();
     }
 
-    /// The one that holds here.
+    /// Returns the configuration in effect on this member, committed or not.
     public VotingConfiguration voting() {
         return latest.orElse(settled).voting();
     }
 
-    /// For the log.
+    /// Describes the current configuration for log messages.
     public String describe() {
         var voting = voting();
         var text = "votes=" + new TreeSet<>(members(voting.voters()));
@@ -118,7 +120,8 @@ public final class ConfigurationHistory {
         return voting().contains(membership.numberOf(member));
     }
 
-    /// True if the number votes, but under the name of another node than the member that has it now.
+    /// Returns true if `number` is a voter, but the configuration names a different node than the member that now
+    /// has the number.
     boolean isReassigned(int number) {
         var voter = voterName(number);
         if (voter.isEmpty()) return false;
@@ -126,7 +129,8 @@ public final class ConfigurationHistory {
         return member.isPresent() && !member.get().name().equals(voter);
     }
 
-    /// The next voters on the way to a configuration without reassigned numbers; empty if no voter is reassigned.
+    /// Returns the next voter set in a change that removes reassigned member numbers; empty if no voter is
+    /// reassigned.
     public Optional<MemberSet> withoutReassigned() {
         var now = voting();
         var remaining = now.voters().only(number -> !isReassigned(number));
@@ -134,7 +138,8 @@ public final class ConfigurationHistory {
         return Optional.of(now.isJoint() ? now.next() : remaining);
     }
 
-    /// Empty if the number does not vote, or its name is not known.
+    /// Returns the node name that the configuration records for a voter; empty if `number` is not a voter, or its
+    /// name is unknown.
     private String voterName(int number) {
         var now = latest.orElse(settled);
         return now.voting().contains(number) && number < now.names().size()
@@ -142,12 +147,12 @@ public final class ConfigurationHistory {
                 : "";
     }
 
-    /// The newest configuration known to be committed, which may be sent to other members.
+    /// Returns the newest configuration known to be committed, which may be sent to other members.
     public LoggedConfiguration committed(long safeEnd) {
         return latest.filter(newer -> newer.voting().end() <= safeEnd).orElse(settled);
     }
 
-    /// The members whose votes and replicas count, according to the committed configuration.
+    /// Returns the members whose votes and replicas count, according to the committed configuration.
     public VotersView committedVoters(long safeEnd) {
         var voting = committed(safeEnd).voting();
         return new VotersView(members(voting.voters()), voting.isJoint() ? members(voting.next()) : Set.of());
@@ -159,7 +164,8 @@ public final class ConfigurationHistory {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// The record that a leader of `term` appends. Voters that remain keep their names.
+    /// Returns the configuration record for the leader of `term` to append. Remaining voters keep their recorded
+    /// names.
     public LoggedConfiguration proposal(long term, VotingConfiguration voting) {
         var names = new ArrayList<>(membership.names());
         for (int number = 0; number < VotingConfiguration.MAX_NUMBERS; number++) {
@@ -170,7 +176,7 @@ public final class ConfigurationHistory {
         return new LoggedConfiguration(term, voting, names);
     }
 
-    /// Its record was appended, and ends at `end`. Durable on return.
+    /// Applies a configuration whose record was appended and ends at `end`. Durable on return.
     public void appended(LoggedConfiguration record, long end) throws IOException {
         var next = new LoggedConfiguration(record.term(), record.voting().endingAt(end), record.names());
         // The log is only catching up with a configuration that was already received.
@@ -180,7 +186,7 @@ public final class ConfigurationHistory {
         save();
     }
 
-    /// Records of another member were appended from `position` on.
+    /// Applies the configurations among the replicated `records`, which were appended at `position`.
     public void copied(long position, MemorySegment records) throws IOException {
         var reader = RecordReader.trusting(records, position);
         while (reader.next()) {
@@ -193,7 +199,7 @@ public final class ConfigurationHistory {
         }
     }
 
-    /// The log ends here: what was cut off holds no more. True if that changes anything.
+    /// Reverts the latest configuration if its record ends beyond `logEnd`. Returns true if it was reverted.
     public boolean cutTo(long logEnd) throws IOException {
         if (latest.isEmpty() || latest.get().voting().end() <= logEnd) return false;
         latest = Optional.empty();
@@ -201,7 +207,8 @@ public final class ConfigurationHistory {
         return true;
     }
 
-    /// Another member knows this to be committed. True if another configuration holds now.
+    /// Adopts a configuration that another member reports as committed, if it is newer. Returns true if the
+    /// configuration in effect has changed.
     public boolean learn(LoggedConfiguration reported) throws IOException {
         if (!reported.isNewerThan(settled)) return false;
         boolean isChanged = latest.isEmpty() || reported.isNewerThan(latest.get());
@@ -217,7 +224,7 @@ public final class ConfigurationHistory {
         for (int number = 0; number < Math.min(own.size(), found.names().size()); number++) {
             var name = own.get(number);
             var reported = found.names().get(number);
-            // Nobody else is ever given the number of one that has left.
+            // The number of a removed member is never reused.
             if (!name.isEmpty() && !reported.isEmpty() && !name.equals(reported))
                 throw new IOException(
                         "the cluster numbers its members " + found.names() + ", but this node numbers them " + own

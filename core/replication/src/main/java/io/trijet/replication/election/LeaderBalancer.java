@@ -22,7 +22,7 @@ public final class LeaderBalancer {
     private final FailureDetector detector;
     private final Sites sites;
 
-    /// Member that should lead instead. `why`, for people: a phrase.
+    /// A proposed leadership transfer, with its target and a human-readable reason.
     public record Transfer(NodeId to, String why) {}
 
     public LeaderBalancer(
@@ -38,9 +38,9 @@ public final class LeaderBalancer {
         this.leaderCounts = leaderCounts;
     }
 
-    /// `isCalm`: no leader was replaced early recently; otherwise leadership moves only off a node that is yielding
-    /// all leadership. `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if
-    /// there was none.
+    /// Returns the leadership transfer that is due, if any. Unless `isCalm` (no leader was recently replaced
+    /// early), leadership moves only off a node that is yielding all leadership. `changedNanos` is the time of the
+    /// last leadership change or attempt; `Long.MIN_VALUE` if there was none.
     public Optional<Transfer> due(LeaderRole leading, boolean isCalm, long changedNanos, long nowNanos) {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();
@@ -52,14 +52,14 @@ public final class LeaderBalancer {
         boolean isInLeaderZone = sites.isInLeaderZone(self);
         var nearer = isInLeaderZone ? Optional.<NodeId>empty() : heir(leading, Integer.MAX_VALUE, true);
         if (nearer.isPresent()) return Optional.of(new Transfer(nearer.get(), self + " is not in leader-zones"));
-        // It must be better off afterwards than this node is now.
+        // After the transfer, the target must still lead fewer shards than this node does now.
         if (leaderCounts.isTooMuch())
             return heir(leading, leaderCounts.of(self) - 1, isInLeaderZone)
                     .map(to -> new Transfer(to, self + " led too many broker names"));
         return Optional.empty();
     }
 
-    /// Who leads fewest, and fewer than `bound`, among those that could take over at once.
+    /// Returns the in-sync voter that leads the fewest shards, provided that it leads fewer than `bound`.
     private Optional<NodeId> heir(LeaderRole leading, int bound, boolean needsLeaderZone) {
         int fewest = bound;
         Optional<NodeId> best = Optional.empty();

@@ -23,7 +23,7 @@ public final class PendingTransfers {
         }
     }
 
-    /// `patienceNanos`: how long it may take until the new leader is known.
+    /// Creates a tracker that waits up to `patienceNanos` for the new leader to become known.
     public PendingTransfers(ReplicatedLog local, long patienceNanos) {
         this.local = local;
         this.patienceNanos = patienceNanos;
@@ -33,31 +33,32 @@ public final class PendingTransfers {
         return wanted.isPresent();
     }
 
-    /// To whom one is under way.
+    /// Returns the target of the transfer in progress, if any.
     public Optional<NodeId> to() {
         return wanted.map(Wanted::to);
     }
 
-    /// Another caller requests the transfer that is in progress: both receive its outcome.
+    /// Adds a caller that also receives the outcome of the transfer in progress.
     public void join(Consumer<TransferOutcome> outcome) {
         wanted = wanted.map(one -> one.alsoReporting(outcome));
     }
 
-    /// This member becomes the leader, which a caller may just have requested. If it had been transferring
-    /// leadership away, that transfer failed.
+    /// Called when this member becomes the leader. Restarts the pause between automatic transfers, since a caller
+    /// may just have requested this leader, and fails any pending transfer to another member.
     public void leads(long nowNanos) {
         lastNanos = nowNanos;
         finish(new TransferOutcome.Rejected(
                 "the transfer target did not win the election, and this member was re-elected"));
     }
 
-    /// When the last one began, or this member began to lead; `Long.MIN_VALUE` if neither happened.
+    /// Returns when the last transfer started or this member became the leader; `Long.MIN_VALUE` if neither has
+    /// happened.
     public long lastNanos() {
         return lastNanos;
     }
 
-    /// Call before notifying the core, which may immediately ask the next leader to take over. `why` is a
-    /// human-readable phrase.
+    /// Starts tracking a transfer. Call before notifying the consensus core, which may immediately ask the target
+    /// to take over. `why` is a human-readable reason.
     public void begin(NodeId to, String why, long nowNanos, Consumer<TransferOutcome> outcome) {
         local.listener().handsOver();
         lastNanos = nowNanos;
@@ -69,13 +70,14 @@ public final class PendingTransfers {
         local.listener().fenced(true);
     }
 
-    /// This member goes on leading.
+    /// Called when a transfer was rejected or has failed. Resumes appends and reports the reason.
     public void unfenced(String why) {
         lift();
         finish(new TransferOutcome.Rejected(why));
     }
 
-    /// This member leads no more; `leader` is known or not.
+    /// Called when this member is no longer the leader. Completes the pending transfer if the new `leader` is
+    /// known.
     public void stoodDown(Optional<NodeId> leader, long term) {
         lift();
         if (leader.isEmpty() || wanted.isEmpty()) return;

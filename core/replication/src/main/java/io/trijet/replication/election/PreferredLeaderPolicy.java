@@ -39,7 +39,8 @@ public final class PreferredLeaderPolicy {
         return membership.configuredLeader();
     }
 
-    /// `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
+    /// Returns true if leadership should move to the preferred leader now. `changedNanos` is the time of the last
+    /// leadership change or attempt; `Long.MIN_VALUE` if there was none.
     public boolean isDue(LeaderRole leading, long logEnd, long changedNanos, long nowNanos) {
         var preferred = preferred();
         if (watched.filter(preferred::equals).isEmpty()) aliveSinceNanos = OptionalLong.empty();

@@ -29,7 +29,8 @@ public final class VoterAdmission {
     private Voters voters;
     private Optional<Proposed> proposed = Optional.empty();
 
-    /// By number: the member may leave before its record is safe.
+    /// An uncommitted admission. It identifies the member by number, because the member may be removed before the
+    /// record is committed.
     private record Proposed(int member, String directoryId, long end) {}
 
     public VoterAdmission(Membership membership, MemberParts parts, ConfigurationHistory configurations)
@@ -38,7 +39,7 @@ public final class VoterAdmission {
         this.parts = parts;
         this.configurations = configurations;
         voters = parts.store().voters().orElse(Voters.initialMembers(membership));
-        // Now there is room for it on the disk, which there may not be when they change.
+        // Allocate the file now, because the disk may be full when the voters change.
         if (parts.store().voters().isEmpty()) parts.store().saveVoters(voters);
     }
 
@@ -46,19 +47,20 @@ public final class VoterAdmission {
         return voters;
     }
 
-    /// Nothing that this directory may have promised is forgotten.
+    /// Returns true if this member's data directory is admitted, and thus has lost no vote or acknowledged record.
     public boolean isSelfTrusted() {
         return counts(
                 membership.numberOf(membership.self()),
                 parts.channel().identity().directoryId());
     }
 
-    /// The member votes, with the directory that it now runs on.
+    /// Returns true if the member is a voter, and its current data directory is admitted.
     public boolean isVoter(NodeId member) {
         return configurations.isVoter(member) && isTrusted(member);
     }
 
-    /// Nothing that the directory on which the member now runs may have promised is forgotten.
+    /// Returns true if the member's current data directory is admitted, and thus has lost no vote or acknowledged
+    /// record.
     public boolean isTrusted(NodeId member) {
         var directoryId = parts.channel().directoryIdOf(member);
         return directoryId.isPresent() && counts(membership.numberOf(member), directoryId.get());
@@ -68,7 +70,7 @@ public final class VoterAdmission {
         return voters.counts(number, directoryId) && !configurations.isReassigned(number);
     }
 
-    /// Another member knows this to be committed.
+    /// Saves a committed list of admitted directories, if it is newer than the current one.
     public void learn(Voters reported) throws IOException {
         if (!reported.isNewerThan(voters)) return;
         parts.store().saveVoters(reported);
@@ -81,7 +83,8 @@ public final class VoterAdmission {
                 membership.self());
     }
 
-    /// A generation begins: no directory counts but that of this member, if it is the founder. Durable on return.
+    /// Revokes all admissions for a new generation, except this member's own if it is the founder. Durable on
+    /// return.
     public void beginAnew(boolean isFounder) throws IOException {
         int own = membership.numberOf(membership.self());
         voters = isFounder ? Voters.UNKNOWN.with(own, parts.channel().identity().directoryId(), 0) : Voters.UNKNOWN;
@@ -89,8 +92,9 @@ public final class VoterAdmission {
         forget();
     }
 
-    /// As leader of `term`, whose opening is committed: admits one member that lacks nothing it may have confirmed,
-    /// if there is one. True if a record was appended.
+    /// Proposes the admission of one member that has replicated everything it may previously have acknowledged.
+    /// Returns true if a record was appended. Must be called on the leader of `term`, after its opening record is
+    /// committed.
     public boolean propose(LeaderRole leading, long term) throws IOException {
         if (proposed.isPresent()) return false;
         for (var member : membership.others()) {
@@ -113,7 +117,8 @@ public final class VoterAdmission {
         target.copyFrom(payload);
     }
 
-    /// As leader: what was proposed is safe now? True if somebody was admitted.
+    /// Completes the leader's proposed admission once its record is committed. Returns true if a member was
+    /// admitted.
     public boolean settle(long safeEnd) throws IOException {
         if (proposed.isEmpty() || proposed.get().end() > safeEnd) return false;
         var admitted = proposed.get();
@@ -123,8 +128,8 @@ public final class VoterAdmission {
         return true;
     }
 
-    /// This member leads no more: what it proposed may or may not become committed. The next leader proposes
-    /// again.
+    /// Drops the pending proposal when leadership ends. Its record may or may not be committed; the next leader
+    /// proposes it again.
     public void forget() {
         proposed = Optional.empty();
     }

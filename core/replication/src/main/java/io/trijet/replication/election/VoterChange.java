@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// A member becomes a voter only once it is in sync, so that a change never makes acknowledgements wait for a replica
 /// to catch up. While too few of the desired voters are ready, the voters stay unchanged.
 public final class VoterChange {
-    /// Of two voters none may fail, as of one, and each message waits for both.
+    /// The voter count to avoid: two voters tolerate no more failures than one, and each message waits for both.
     private static final int TOO_FEW_TO_GAIN = 2;
 
     private final Membership membership;
@@ -30,7 +30,7 @@ public final class VoterChange {
         this.wanted = wanted;
     }
 
-    /// The voters to go to; those of `now` if they are to stay.
+    /// Returns the voter set to change to; the voters of `now` if no change is due.
     public MemberSet target(LeaderRole leading, VotingConfiguration now) {
         var target = numbers(wanted.wanted());
         if (now.isJoint()) return target.equals(now.voters()) ? now.voters() : now.next();
@@ -38,8 +38,8 @@ public final class VoterChange {
         return isWorthIt && areReady(leading, now, target) ? target : now.voters();
     }
 
-    /// The same after a forced recovery, until all desired members are voters: each joins as soon as it is in sync,
-    /// because the few voters hold the only replicas.
+    /// Returns the voter set to change to after a forced recovery, until all desired members are voters. Each joins
+    /// as soon as it is in sync, because the few voters hold the only replicas.
     public MemberSet regrown(LeaderRole leading, VotingConfiguration now) {
         if (now.isJoint()) return now.next();
         var target = toVote();
@@ -50,7 +50,7 @@ public final class VoterChange {
         return more.size() <= VotingConfiguration.MAX_VOTERS ? more : now.voters();
     }
 
-    /// True if all vote that are to.
+    /// Returns true if all desired members are voters, and no change is in progress.
     public boolean isComplete(VotingConfiguration now) {
         var target = toVote();
         return !now.isJoint() && !target.isEmpty() && target.countIn(now.voters()) == target.size();
@@ -60,7 +60,7 @@ public final class VoterChange {
         return numbers(wanted.wanted().isEmpty() ? Set.copyOf(membership.members()) : wanted.wanted());
     }
 
-    /// Empty if this node does not know one of them yet.
+    /// Returns the member numbers of `nodes`; an empty set if any of them is not known here yet.
     private MemberSet numbers(Set<NodeId> nodes) {
         int[] numbers = nodes.stream().mapToInt(membership::numberOf).toArray();
         for (int number : numbers) if (number < 0) return MemberSet.NONE;
@@ -83,8 +83,8 @@ public final class VoterChange {
         return admission.isTrusted(member) && replicator.confirms() && replicator.isInSync();
     }
 
-    /// The next leader if this member is no longer a voter: the member with the longest log. A member that `yields`
-    /// would reject leadership.
+    /// Returns the next leader if this member is no longer a voter: the in-sync voter with the longest log. Skips
+    /// members that match `yields`, which would reject leadership.
     public Optional<NodeId> successor(LeaderRole leading, VotingConfiguration now, Predicate<NodeId> yields) {
         if (now.isJoint() || now.contains(membership.numberOf(membership.self()))) return Optional.empty();
         Optional<NodeId> best = Optional.empty();

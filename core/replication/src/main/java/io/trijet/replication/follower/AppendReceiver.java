@@ -46,7 +46,7 @@ public final class AppendReceiver {
     private boolean isCorruptReported;
     private boolean awaitsSnapshot;
     private long leaderSafeEnd;
-    /// The last append with new records did not fit on the disk.
+    /// Whether the last append with new records did not fit on the disk.
     private boolean isFull;
     private long leaderEnd;
     private long reported;
@@ -72,7 +72,7 @@ public final class AppendReceiver {
         return isAligned;
     }
 
-    /// Known end of the leader's log.
+    /// Returns the known end of the leader's log.
     long leaderEnd() {
         return leaderEnd;
     }
@@ -118,16 +118,16 @@ public final class AppendReceiver {
         learnSafeEnd(align.safeEnd());
     }
 
-    /// A cut tail is kept in `diverged/`, and derived data is written again, which needs space. The leader
-    /// gets no answer and asks again later.
+    /// Returns true if the disk lacks the space to save a truncated tail in `diverged/` and to rewrite derived
+    /// data. The leader then gets no response, and retries later.
     private boolean mustWaitForRoom(long bytes) throws IOException {
         if (parts.local().log().hasSpare(bytes)) return false;
         parts.meter().add(ReplicationMetric.CUTS_PUT_OFF, 1);
         return true;
     }
 
-    /// The broker's state cannot be rebuilt at the common point, so it has to come from the leader. What goes
-    /// on differently here is cut and kept all the same.
+    /// Requests a snapshot from the leader, because the broker's state cannot be rebuilt at the common point. A
+    /// divergent tail is still truncated and saved.
     private void askForSnapshot(Align align) throws IOException {
         long position = align.common().position();
         if (!mayDiscard(position, align.lossy())) return;
@@ -146,7 +146,8 @@ public final class AppendReceiver {
                         && position < corruptRange.after().position());
     }
 
-    /// The damaged range ends with what only this member ever had: nobody can give what belongs there.
+    /// Stops the node so that it refetches its log from before a corrupt range. The range ends in records that only
+    /// this member had, so no other member can repair it.
     private void fetchAgain(LogPoint common) throws IOException {
         parts.local().log().giveUpCorruptRanges(common.position());
         context.fail(new IOException("the log is damaged around " + common + ", where it diverges from the log of "
@@ -173,7 +174,8 @@ public final class AppendReceiver {
         return true;
     }
 
-    /// In `sync` and `raft` what is safe must not go, unless an operator accepted that since it was written.
+    /// Returns true if the log may be truncated to `position`; otherwise stops the node. In `sync` and `raft`,
+    /// committed records may be discarded only if an operator accepted data loss after they were written.
     private boolean mayDiscard(long position, long lossy) {
         long safeEnd = parts.local().safeEnd();
         boolean isAllowed = mode == ReplicationMode.ASYNC || position >= safeEnd || lossy > termBefore(safeEnd);
@@ -208,7 +210,7 @@ public final class AppendReceiver {
         echoNanos = append.sentNanos();
         leaderEnd = Math.max(
                 leaderEnd, append.previous().position() + append.records().byteSize());
-        // Before the answer, which reports what is served here.
+        // Update the safe end first, because the response reports it.
         learnSafeEnd(append.safeEnd());
         take(append);
     }
@@ -220,7 +222,7 @@ public final class AppendReceiver {
         long here = log.end() - start;
         if (here < 0) {
             parts.meter().add(ReplicationMetric.GAPS, 1);
-            // What was put off is missing too: asked for at once, it would come in vain again and again.
+            // Do not report a gap that a full disk caused: the leader would retransmit immediately, over and over.
             report(!isFull);
         } else if (size == 0) {
             report(false);
@@ -243,8 +245,7 @@ public final class AppendReceiver {
             long end = parts.local().log().appendCopy(records);
             context.copied(end - records.byteSize(), records);
         } catch (CorruptRecordException e) {
-            // The network checked what it carried: these bytes are bad where they come from. Nothing was
-            // appended.
+            // The network verifies checksums, so the records are corrupt in the sender's log. Nothing was appended.
             parts.meter().add(ReplicationMetric.DAMAGED_APPENDS, 1);
             if (!isCorruptReported)
                 logger.error("broker={} from={} damaged=\"{}\" term={}", parts.shard(), from, e.getMessage(), term);
@@ -256,12 +257,12 @@ public final class AppendReceiver {
         parts.local().onAppended();
     }
 
-    /// The pass wrote the received records.
+    /// Called when the received records have been written to the file.
     public void written() {
         learnSafeEnd(leaderSafeEnd);
     }
 
-    /// More of the log is durable.
+    /// Called when more of the log is durable. Reports the progress to the leader.
     public void progressed() {
         judgeCatchUp();
         if (isAligned && parts.local().progress() > reported) report(false);
@@ -280,7 +281,7 @@ public final class AppendReceiver {
         context.send(from, new Aligned(term, link, outcome, parts.local().progress(), cutBytes, cutMessages));
     }
 
-    /// Sets the safe end: the leader's, as far as this log reaches.
+    /// Advances the local safe end to the leader's, capped at the written end of this log.
     private void learnSafeEnd(long safeEnd) {
         leaderSafeEnd = Math.max(leaderSafeEnd, safeEnd);
         leaderEnd = Math.max(leaderEnd, leaderSafeEnd);
@@ -289,8 +290,9 @@ public final class AppendReceiver {
         judgeCatchUp();
     }
 
-    /// Whether this log has all that was acknowledged with its help before this process started. The leader stopped
-    /// counting those confirmations before it aligned the log, and a safe end in its own term covers earlier terms.
+    /// Returns true if this log has every record that it helped to commit before this process started. The leader
+    /// stopped counting this member's earlier acknowledgements before it aligned the log, and a safe end in the
+    /// leader's own term covers earlier terms.
     private boolean hasAllAcknowledged() {
         return isAligned && parts.local().log().persistedEnd() >= leaderSafeEnd && termBefore(leaderSafeEnd) == term;
     }
@@ -328,7 +330,7 @@ public final class AppendReceiver {
                 }
                 if (!mayDiscard(whole.at().position(), piece.lossy())) return;
                 if (!keepsUnshared(whole.at())) {
-                    // The pieces are gone: the leader's retransmission begins the snapshot again.
+                    // The received chunks were discarded, so the leader's retransmission restarts the snapshot.
                     awaitsSnapshot = true;
                     return;
                 }
@@ -341,7 +343,7 @@ public final class AppendReceiver {
         }
     }
 
-    /// Frees an incomplete snapshot whose rest will not come. Must be called before this receiver is dropped.
+    /// Frees a partially received snapshot. Must be called before this receiver is dropped.
     public void discardSnapshot() {
         try {
             snapshot.discard();
@@ -354,7 +356,8 @@ public final class AppendReceiver {
         return parts.local().log().lastPoint().equals(goesOnAt) || parts.local().keepUnshared();
     }
 
-    /// A late order means nothing: the leader may have begun to send the log again.
+    /// Deletes this replica as the leader requests. Ignores a stale request, because the leader may have resumed
+    /// replication since.
     void giveUp(GiveUp order) throws IOException {
         if (isOldLink(order.link())) return;
         discardSnapshot();
@@ -363,8 +366,9 @@ public final class AppendReceiver {
         context.giveUpCopy();
     }
 
-    /// True if records that were in flight when this log's state was reported to the leader have arrived since, so
-    /// that the leader's point now lies within this log, below the current safe end.
+    /// Returns true if a snapshot that starts at `at` is obsolete: records that were in flight when this log's
+    /// state was reported to the leader have arrived since, so that `at` now lies within this log, below the safe
+    /// end.
     private boolean isOvertaken(LogPoint at) throws IOException {
         var log = parts.local().log();
         boolean isHeld = at.position() >= log.startPosition()
@@ -372,7 +376,7 @@ public final class AppendReceiver {
         try {
             return isHeld && log.pointAt(at.position()).equals(at);
         } catch (CorruptRecordException _) {
-            // No record begins there: it is another log.
+            // No record starts at that position, so the logs differ.
             return false;
         }
     }

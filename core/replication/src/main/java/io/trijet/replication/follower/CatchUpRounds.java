@@ -16,8 +16,8 @@ public final class CatchUpRounds {
     private long roundEnd = NONE;
     private long beganNanos;
 
-    /// True if the follower, which has everything up to `position`, has caught up with a leader known to have
-    /// `leaderEnd`.
+    /// Returns true if the follower, whose log reaches `position`, has caught up with a leader whose log is known
+    /// to reach `leaderEnd`.
     public boolean isDone(long position, long leaderEnd, long nowNanos) {
         if (roundEnd == NONE) begin(leaderEnd, nowNanos);
         if (position < roundEnd) return false;

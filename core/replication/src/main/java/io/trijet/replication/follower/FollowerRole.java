@@ -36,13 +36,14 @@ public final class FollowerRole implements ReplicaRole {
     private final ReplicationMode mode;
     private final MemberParts parts;
     private final ReplicaContext context;
-    // Set once the opener of the term leads.
+    // The receiver of the leader's log; null until the leader of this term starts to replicate.
     private @Nullable AppendReceiver receiver;
-    // Set while the member that opens the term, and is not yet the leader, copies the tail from here.
+    // The sender of this log's tail to a member that is being promoted in this term; otherwise null.
     private @Nullable FollowerReplicator donation;
     private long donatedLink;
 
-    /// `opener` is the only member that may open `term`; empty if that is this one, or the term is 0.
+    /// Creates the follower role for `term`. `opener` is the only member that may open that term; empty if it is
+    /// unknown or this member, or if the term is 0.
     public FollowerRole(
             long term, Optional<NodeId> opener, ReplicationMode mode, MemberParts parts, ReplicaContext context) {
         this.term = term;
@@ -64,12 +65,13 @@ public final class FollowerRole implements ReplicaRole {
         return new Leadership.Following(term, isLed ? opener : Optional.empty());
     }
 
-    /// True if it is `leader` that is followed, in `term`; or anybody, if that is not known (any more).
+    /// Returns true if this role follows `leader` in the given term. An empty `leader` matches any leader.
     public boolean isOf(long asked, Optional<NodeId> leader) {
         return term == asked && (leader.isEmpty() || leader.equals(opener));
     }
 
-    /// No leader is known, so a leader that restarted may try.
+    /// Returns true if no leader has replicated to this role, so that a restarted leader may try to open a new
+    /// term.
     public boolean isLeaderless() {
         return receiver == null;
     }
@@ -135,13 +137,13 @@ public final class FollowerRole implements ReplicaRole {
         return following;
     }
 
-    /// True if that member is about to lead, and takes its log from this one.
+    /// Returns true if `member` is being promoted, and fetches its log from this member.
     public boolean donatesTo(NodeId member) {
         return donation != null && donation.to().equals(member);
     }
 
     private void donate(Donate donate) {
-        // One that leads needs no tail any more: this request is late.
+        // A member that is already the leader needs no tail, so its request is stale.
         boolean isLate = receiver != null || donate.link() <= donatedLink;
         if (isLate) return;
         donatedLink = donate.link();

@@ -24,7 +24,7 @@ public final class GenerationExchange {
     private static final Logger logger = LoggerFactory.getLogger(GenerationExchange.class);
     private static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// A conflict is over when the other member has been silent for so long.
+    /// The time without a report from the other member after which a conflict expires.
     private static final long CONFLICT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final Membership membership;
@@ -34,7 +34,8 @@ public final class GenerationExchange {
     private long reportedNanos;
     private final SortedMap<NodeId, Conflict> conflicts = new TreeMap<>();
 
-    /// A member is in a generation that this one cannot join: a rival, or one for which the disk has no room.
+    /// Another member's generation that this member cannot join, because it conflicts with the local one or because
+    /// the disk is full.
     private record Conflict(Generation generation, boolean isRival, long lastContactNanos) {}
 
     public GenerationExchange(Membership membership, MemberParts parts, GenerationStore store) {
@@ -44,19 +45,19 @@ public final class GenerationExchange {
         reportedNanos = parts.clock().nanos();
     }
 
-    /// The member has said hello in this generation.
+    /// Records that the member has sent a handshake in this generation.
     public void agrees(NodeId member) {
         conflicts.remove(member);
         if (!store.generation().isFirst() && agreeing.add(member)) report(member);
     }
 
-    /// The member is, or may be, in another generation.
+    /// Records that the member may be in another generation, and reports the local generation to it.
     public void differs(NodeId member) {
         agreeing.remove(member);
         if (!store.generation().isFirst()) report(member);
     }
 
-    /// This member has entered another generation.
+    /// Called when this member enters a new generation. Clears all conflicts and notifies the other members.
     public void entered() {
         conflicts.clear();
         membership.others().forEach(this::differs);
@@ -75,7 +76,7 @@ public final class GenerationExchange {
         parts.channel().send(member, new MemberMessage.GenerationReport(term, store.state()));
     }
 
-    /// Why this member must take no part, with what to do; empty if it may.
+    /// Returns why this member must not participate, and the remedy; an empty string if there is no conflict.
     public String conflict() {
         if (conflicts.isEmpty()) return "";
         var rivals = rivals().keySet();
@@ -86,7 +87,7 @@ public final class GenerationExchange {
                         + " choose which to keep with 'trijet recover --keep NODE'";
     }
 
-    /// The members that recently reported a rival generation.
+    /// Returns the members that recently reported a conflicting generation.
     public SortedMap<NodeId, Generation> rivals() {
         var rivals = new TreeMap<NodeId, Generation>();
         conflicts.forEach((member, conflict) -> {

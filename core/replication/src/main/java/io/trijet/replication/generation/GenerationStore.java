@@ -23,11 +23,12 @@ import java.util.OptionalLong;
 ///  generation file:  version 1, founded here 1, `GenerationState`
 /// ```
 public final class GenerationStore {
-    /// For how long consumers are checked after the last voter has come back. Clients that were cut off with it have
-    /// come back by then.
+    /// How long consumers are checked for stale offsets after the last voter has rejoined. Clients that were
+    /// partitioned together with that voter have reconnected by then.
     public static final long CHECK_NANOS = Duration.ofMinutes(15).toNanos();
 
-    /// Less than this is a message's delay, and no reason to check for longer.
+    /// The margin by which a reported check period must exceed the local one to extend it. Smaller differences are
+    /// network delay.
     private static final long SLACK_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final String FILE = "generation";
@@ -66,7 +67,7 @@ public final class GenerationStore {
         return stored.generation();
     }
 
-    /// True if this data directory has founded the generation.
+    /// Returns true if this data directory is the generation's founder.
     public boolean isFounder() {
         return isFounder;
     }
@@ -75,12 +76,12 @@ public final class GenerationStore {
         return stored.isRestored();
     }
 
-    /// Present while consumers are checked.
+    /// Returns the position from which consumers may have read different messages; empty outside the check period.
     public OptionalLong checkedFrom() {
         return stored.checkNanos() > 0 ? OptionalLong.of(stored.checkFrom()) : OptionalLong.empty();
     }
 
-    /// The state that is sent to the other members.
+    /// Returns the state that is sent to the other members.
     public GenerationState state() {
         return new GenerationState(generation(), isRestored(), stored.checkFrom(), checkNanos());
     }
@@ -89,20 +90,20 @@ public final class GenerationStore {
         return stored.checkNanos() > 0 ? Math.max(0, checkUntilNanos - clock.nanos()) : 0;
     }
 
-    /// False while the disk is too full for the first generation that is stored.
+    /// Returns false while the disk is too full to store a generation.
     public boolean hasRoom() throws IOException {
         return (file.value().isPresent() && disk.writesInPlace()) || disk.usableBytes() >= ROOM_BYTES;
     }
 
-    /// This member belongs to a newer generation. Consumers are checked from `checkFrom` on, if that is present, or as
-    /// they were. Durable on return.
+    /// Stores a newer generation. If `checkFrom` is present, starts a period of consumer checks from that position;
+    /// otherwise leaves the checks unchanged. Durable on return.
     public void enter(Generation newer, boolean foundsIt, OptionalLong checkFrom) throws IOException {
         isFounder = foundsIt;
         var next = new GenerationState(newer, false, stored.checkFrom(), stored.checkNanos());
         save(checkFrom.isPresent() ? checking(next, checkFrom.getAsLong(), CHECK_NANOS) : next);
     }
 
-    /// Another member of this generation says how it stands.
+    /// Merges the recovery progress that another member of this generation has reported.
     public void learn(GenerationState reported) throws IOException {
         var next = new GenerationState(
                 generation(), isRestored() || reported.isRestored(), stored.checkFrom(), stored.checkNanos());
@@ -118,7 +119,8 @@ public final class GenerationStore {
         return new GenerationState(state.generation(), state.isRestored(), lowest, CHECK_NANOS);
     }
 
-    /// With every heartbeat. `isComplete`: all vote that are to.
+    /// Updates the recovery progress and the check period, with every heartbeat. `isComplete` is true if all
+    /// desired members are voters.
     public void tick(boolean isComplete) throws IOException {
         if (!isRestored()) checkUntilNanos = clock.nanos() + CHECK_NANOS;
         long checking = checkNanos() > 0 ? CHECK_NANOS : 0;

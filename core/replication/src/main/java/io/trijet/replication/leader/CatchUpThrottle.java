@@ -12,7 +12,8 @@ final class CatchUpThrottle {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long SHORTEST_LOOK = Duration.ofMillis(100).toNanos();
     private static final long LONGEST_LOOK = Duration.ofMinutes(1).toNanos();
-    /// Offset commits alone can write this much, and a catch-up does not disturb them.
+    /// The write rate, in bytes per second, below which catch-up is not throttled. Offset commits alone can write
+    /// this much, and a catch-up does not disturb them.
     private static final long QUIET_PER_SECOND = 16 * 1024;
 
     private final long bytesPerSecond;
@@ -22,7 +23,7 @@ final class CatchUpThrottle {
     private boolean hasWholeSecond;
     private long restsUntil;
 
-    /// `bytesPerSecond` 0: as fast as it can. The log ends at `end`.
+    /// Creates a throttle for a log that currently ends at `end`. A `bytesPerSecond` of 0 means unlimited.
     CatchUpThrottle(long bytesPerSecond, long nowNanos, long end) {
         this.bytesPerSecond = bytesPerSecond;
         lookedNanos = nowNanos;
@@ -30,7 +31,7 @@ final class CatchUpThrottle {
         restsUntil = nowNanos;
     }
 
-    /// True if nothing is to be sent now. The log has come to `end`.
+    /// Updates the measured write rate from the log's current `end`, and returns true if sending must pause.
     boolean rests(long nowNanos, long end) {
         long passed = Math.min(nowNanos - lookedNanos, LONGEST_LOOK);
         if (passed >= SECOND) {
@@ -39,7 +40,8 @@ final class CatchUpThrottle {
             lookedEnd = end;
             hasWholeSecond = true;
         } else if (!hasWholeSecond && passed >= SHORTEST_LOOK) {
-            // Retention could overtake the replica in its first second, and each new start gets a new throttle.
+            // Estimate the rate early: retention could overtake the replica in its first second, and each new
+            // attempt gets a new throttle.
             newPerSecond = Math.max(QUIET_PER_SECOND, writeRate(end, passed));
         }
         return nowNanos < restsUntil;

@@ -9,42 +9,44 @@ import java.util.function.LongSupplier;
 ///
 /// A position here is "on disk": fsynced, or with `flush=async` merely written.
 public sealed interface CommitRule {
-    /// `local` is the leader's own position, the first `count` of `replicas` those of the replicas that are
-    /// connected, aligned with this term's leader, and count.
+    /// Returns the safe end. `local` is the leader's own position. The first `count` elements of `replicas` are the
+    /// positions of the replicas that are connected, aligned with this leader, and count toward the quorum.
     long safeEnd(long local, long[] replicas, int count);
 
-    /// How many of a leader's `followers` an acknowledgement waits for. The others may trail a little.
+    /// Returns how many of a leader's `followers` an acknowledgement waits for. The others may lag slightly.
     int needed(int followers);
 
-    /// Safe once it is on the leader.
+    /// Commits a record once it is on the leader's disk.
     record Local() implements CommitRule {
         @Override
         public long safeEnd(long local, long[] replicas, int count) {
             return local;
         }
 
-        /// What a follower lacks is lost with the leader.
+        /// Returns all followers, because records that they lack would be lost with the leader.
         @Override
         public int needed(int followers) {
             return followers;
         }
     }
 
-    /// Safe is what consensus has committed: on a majority, through a record of the leader's own term.
+    /// Uses Raft's commit position: records are committed once a majority has them, together with a record of the
+    /// leader's own term.
     record Committed(LongSupplier committed, BooleanSupplier needsTwoZones) implements CommitRule {
         @Override
         public long safeEnd(long local, long[] replicas, int count) {
             return committed.getAsLong();
         }
 
-        /// With the leader they are a majority. Any of them may be the one in a second zone.
+        /// Returns the number of followers that form a majority with the leader. If two zones are required, returns
+        /// all followers, since any of them may be the one in a second zone.
         @Override
         public int needed(int followers) {
             return needsTwoZones.getAsBoolean() ? followers : (followers + 1) / 2;
         }
     }
 
-    /// Safe once it is on the leader and `copies` replicas.
+    /// Commits a record once it is on the leader and on `copies` replicas.
     record Copied(int copies) implements CommitRule {
         public Copied {
             if (copies < 1) throw new IllegalArgumentException("copies must be at least 1, was " + copies);
@@ -60,7 +62,7 @@ public sealed interface CommitRule {
             return copies;
         }
 
-        /// The highest position that at least `copies` replicas have reached; 0 if there is none.
+        /// Returns the highest position that at least `copies` replicas have reached; 0 if there is none.
         private long furthest(long[] replicas, int count) {
             long found = 0;
             for (int i = 0; i < count; i++) {

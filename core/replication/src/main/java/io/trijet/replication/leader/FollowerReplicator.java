@@ -44,9 +44,9 @@ public final class FollowerReplicator {
     private boolean isTimed;
     private boolean isStopped;
     private boolean trails;
-    /// Where the log ended when the follower began to be fed on this link.
+    /// The end of the log when the current replication stream started.
     private long owedEnd;
-    /// The follower's data directory at that moment.
+    /// The follower's directory id when the current replication stream started.
     private Optional<String> fedDirectory = Optional.empty();
 
     private sealed interface Progress {
@@ -58,10 +58,10 @@ public final class FollowerReplicator {
     /// Nothing is in progress.
     private record Resting() implements Progress {}
 
-    /// Waiting for the answer to a hello with this nonce or a later one.
+    /// Waiting for the response to a handshake with this nonce or a later one.
     private record Greeting(long nonce) implements Progress {}
 
-    /// `start` is where the other end's log begins.
+    /// Waiting for the response to an `Align` request. `start` is the start of the follower's log.
     private record Aligning(Align message, long start, int attempts) implements Progress {
         @Override
         public long link() {
@@ -83,7 +83,8 @@ public final class FollowerReplicator {
         }
     }
 
-    /// `givenLink`: the link that the receiver asked for; otherwise each conversation gets a new one.
+    /// Creates a replicator. `givenLink` is the link (session id) that the receiver requested; if it is empty, each
+    /// session gets a new one.
     public FollowerReplicator(NodeId to, long term, MemberParts parts, ReplicaContext context, OptionalLong givenLink) {
         this.to = to;
         this.term = term;
@@ -96,7 +97,7 @@ public final class FollowerReplicator {
         return to;
     }
 
-    /// Starts the conversation, or restarts it.
+    /// Starts or restarts the replication session with a handshake.
     public void greet() {
         saidNanos = parts.clock().nanos();
         progress = new Greeting(context.greet(to));
@@ -105,7 +106,7 @@ public final class FollowerReplicator {
     /// Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
         if (!isFed()) {
-            // It is still greeted, and so knows who leads.
+            // The member still receives handshakes, from which it learns the leader.
             progress = new Resting();
             return;
         }
@@ -121,7 +122,7 @@ public final class FollowerReplicator {
 
     private void greetAgain(Greeting greeting, long nowNanos) {
         saidNanos = nowNanos;
-        // The first nonce stays valid: any answer counts.
+        // The first nonce stays valid, so a response to any of the handshakes is accepted.
         context.greet(to);
         progress = greeting;
     }
@@ -137,18 +138,18 @@ public final class FollowerReplicator {
         progress = new Aligning(aligning.message(), aligning.start(), aligning.attempts() + 1);
     }
 
-    /// Whether the member is to have the log.
+    /// Returns true if the member should hold a replica.
     boolean isFed() {
         return context.feeds(to);
     }
 
-    /// The follower can be reached again; messages in flight may be lost.
+    /// Called when the follower reconnects. Retransmits, because in-flight messages may have been lost.
     public void connected(long nowNanos) throws IOException {
         if (progress instanceof Streaming(var stream) && !stream.isCutOff()) stream.resend(nowNanos);
         else tick(nowNanos);
     }
 
-    /// Sends what the pass has written.
+    /// Sends newly written records to the follower.
     void ship(long nowNanos) throws IOException {
         if (!(progress instanceof Streaming(var stream))) return;
         if (stream.isCutOff()) {
@@ -172,14 +173,15 @@ public final class FollowerReplicator {
         }
     }
 
-    /// Whether no acknowledgement waits for this follower: it gets the log in larger and rarer appends.
+    /// Sets whether this follower may lag because no acknowledgement waits for it. It then receives larger, less
+    /// frequent appends.
     void trail(boolean newTrails) {
         trails = newTrails;
         if (progress instanceof Streaming(var stream)) stream.trail(newTrails);
     }
 
-    /// The role ends: this log goes on with what another member writes in a later term, which must not be sent in
-    /// this one.
+    /// Stops sending when the role ends. The log may then receive records of a later term, which must not be sent
+    /// in this one.
     public void stop() {
         isStopped = true;
     }
@@ -195,7 +197,7 @@ public final class FollowerReplicator {
 
     public void hello(Hello hello) throws IOException {
         if (!isFed()) {
-            // First: what it has counts no more, whatever becomes of it.
+            // Stop counting the replica before it is asked to delete its log.
             progress = new Resting();
             boolean isEmpty = hello.state().last().position() == 0;
             if (!isEmpty && context.canGiveUp(to)) context.send(to, new GiveUp(term, context.nextLink()));
@@ -211,7 +213,8 @@ public final class FollowerReplicator {
         var common = ours.commonWith(theirs);
         if (common.isEmpty() && SnapshotRule.divergesAt(log.pointAt(log.startPosition()), state))
             common = OptionalLong.of(log.startPosition());
-        // This log is the same there. It may be all that makes a checkpoint possible that the follower needs.
+        // Adopt the follower's safe end as far as both logs match. A checkpoint that the follower needs may be
+        // impossible without it.
         if (common.isPresent()) parts.local().raiseSafe(Math.min(common.getAsLong(), state.safeEnd()));
         long link = givenLink.orElseGet(context::nextLink);
         saidNanos = parts.clock().nanos();
@@ -278,7 +281,7 @@ public final class FollowerReplicator {
         }
     }
 
-    /// The follower has the log, but lacks the state.
+    /// Sends a snapshot to a follower that has the log, but lacks the broker state.
     private void snapshotState() throws IOException {
         if (!(progress instanceof Aligning(var message, long start, int _))) return;
         snapshot(givenLink.orElseGet(context::nextLink), SnapshotSender.ofState(parts, start, message.common()));
@@ -323,12 +326,14 @@ public final class FollowerReplicator {
         ship(now);
     }
 
-    /// True if its position counts for the safe end: it is reachable, aligned, and confirms.
+    /// Returns true if the follower's position counts toward the safe end: it is reachable and aligned, and reports
+    /// that it has lost no data.
     boolean counts() {
         return progress instanceof Streaming(var stream) && stream.confirms() && context.isReachable(to);
     }
 
-    /// True if it counts, keeps up and makes progress, so that producers may wait for it.
+    /// Returns true if the follower counts toward the safe end, is within the allowed lag and is not stalled, so
+    /// that producers may wait for it.
     public boolean isInSync() {
         return progress instanceof Streaming(var stream)
                 && counts()
@@ -337,28 +342,31 @@ public final class FollowerReplicator {
                         <= parts.config().limits().inSyncLagBytes();
     }
 
-    /// Durable end of the follower's log (with `flush=async`: written end), as reported on this link.
+    /// Returns the durable end of the follower's log (with `flush=async`: the written end), as reported in this
+    /// session.
     public long onDisk() {
         return progress instanceof Streaming(var stream) ? stream.onDisk() : 0;
     }
 
-    /// End of the log that the follower serves, as reported on this link.
+    /// Returns the position up to which the follower serves reads, as reported in this session.
     long served() {
         return progress instanceof Streaming(var stream) ? stream.served() : 0;
     }
 
-    /// True if the follower reported on this link that its log is whole and that it forgot nothing.
+    /// Returns true if the follower reported in this session that its log is intact and that it has lost no state.
     public boolean confirms() {
         return progress instanceof Streaming(var stream) && stream.confirms();
     }
 
-    /// True if everything is durable on the follower that another directory of this member can have confirmed: that one
-    /// was gone when this link began. What came since it may lack, as load never pauses.
+    /// Returns true if the follower has persisted everything that its previous data directory may have
+    /// acknowledged. That directory was gone when this session started. Later records are not required, because
+    /// writes may never pause.
     public boolean hasAllOwed() {
         return progress instanceof Streaming(var stream) && stream.onDisk() >= owedEnd && !hasOtherDirectory();
     }
 
-    /// The follower came back with another disk: what the stream knows is of the one before.
+    /// Returns true if the follower's directory id has changed, so that the tracked progress is that of its
+    /// previous disk.
     private boolean hasOtherDirectory() {
         return !fedDirectory.equals(parts.channel().directoryIdOf(to));
     }
@@ -376,7 +384,7 @@ public final class FollowerReplicator {
             stream.reportSafeEnd(parts.clock().nanos());
     }
 
-    /// Sends the safe end, unless an append has sent it, or will.
+    /// Sends the safe end, unless an append has carried it or is about to.
     void reportSafeEndIfNew() {
         if (!(progress instanceof Streaming(var stream)) || !stream.owesSafeEnd()) return;
         parts.meter().add(ReplicationMetric.SAFE_ENDS_TOLD, 1);
@@ -387,7 +395,7 @@ public final class FollowerReplicator {
         return progress instanceof Streaming(var stream) ? stream.writtenThere() : 0;
     }
 
-    /// The oldest position of the log that this follower still needs; empty while it is not known.
+    /// Returns the lowest log position that this follower still needs; empty while it is unknown.
     OptionalLong needed() {
         return switch (progress) {
             case Streaming streaming ->

@@ -26,8 +26,8 @@ import java.util.SequencedMap;
 
 /// The leader role in one term: replicates to every follower and advances the safe end.
 ///
-/// Owned by the shard's lane. Nothing becomes safe before the term's opening record does: replicated records of an
-/// older term could still be overwritten by a log that ends in an intermediate term (Raft §5.4.2).
+/// Owned by the shard's lane. Nothing is committed before the term's opening record is: replicated records of an older
+/// term could still be overwritten by a log that ends in an intermediate term (Raft §5.4.2).
 public final class LeaderRole implements ReplicaRole {
     private final long term;
     private final long openingEnd;
@@ -42,7 +42,7 @@ public final class LeaderRole implements ReplicaRole {
     private boolean isReportingDue;
     private boolean hasEnded;
 
-    /// `openingEnd` is where the term's opening record ends.
+    /// Creates the leader role for `term`, whose opening record ends at `openingEnd`.
     public LeaderRole(
             long term,
             long openingEnd,
@@ -80,7 +80,7 @@ public final class LeaderRole implements ReplicaRole {
         return new Leadership.Leading(term);
     }
 
-    /// End of the record that opened the term.
+    /// Returns the end of the record that opened the term.
     public long openingEnd() {
         return openingEnd;
     }
@@ -111,14 +111,14 @@ public final class LeaderRole implements ReplicaRole {
         judgeAcknowledgement();
     }
 
-    /// Without a replica that keeps up nothing can be promised, and an operator decides. An elected leader
-    /// without followers steps down instead.
+    /// Returns true in mode `sync`, where a leader without an in-sync replica cannot commit, and leaves the
+    /// decision to an operator. An elected leader without followers steps down instead.
     private boolean needsReplica() {
         return rule instanceof CommitRule.Copied;
     }
 
-    /// Once per pass, after what the pass appended is known: a follower that outlives this leader shall serve
-    /// what was acknowledged.
+    /// Schedules sending the safe end to the followers, once at the end of the lane's pass, when its appends are
+    /// known. A follower that outlives this leader can then serve the acknowledged messages.
     private void reportSoon() {
         if (isReportingDue) return;
         isReportingDue = true;
@@ -127,7 +127,7 @@ public final class LeaderRole implements ReplicaRole {
 
     private void reportSafeEnd() {
         isReportingDue = false;
-        // While records are in flight, the next append or the next advance of the safe end carries the news.
+        // While records are in flight, the safe end is sent with the next append or after its next advance.
         boolean isQuiet = parts.local().safeEnd() == parts.local().log().end();
         if (hasEnded || parts.local().isDead() || !isQuiet) return;
         for (var replicator : replicators.values()) replicator.reportSafeEndIfNew();
@@ -160,7 +160,7 @@ public final class LeaderRole implements ReplicaRole {
                 progressed();
             }
             case SnapshotReceived installed -> replicator(from).installed(installed);
-            // Only this member opens its term: nobody else feeds in it. Answers to its opening come late.
+            // No other member replicates in this leader's term. Late responses to `OpenTerm` are ignored.
             case MemberMessage.ToFollower _, Donate _ -> parts.meter().add(ReplicationMetric.MALFORMED, 1);
             case OpenTerm _, TermAnswer _, Hello _, Election _, MemberMessage.Upkeep _ -> {}
         }
@@ -244,7 +244,7 @@ public final class LeaderRole implements ReplicaRole {
         awaited.release(served, parts.clock().nanos());
     }
 
-    /// The oldest position a replica needs, as far as the log is kept for it.
+    /// Returns the lowest position that a replica needs, limited by `retainedBytes`.
     public long lowestNeeded() {
         long end = parts.local().log().end();
         long lowest = parts.local().safeEnd();
@@ -256,13 +256,13 @@ public final class LeaderRole implements ReplicaRole {
                 Math.min(parts.local().safeEnd(), end - parts.config().limits().retainedBytes()));
     }
 
-    /// True if every follower is there, and the log of none reaches this position.
+    /// Returns true if all followers are replicating, and none has reached `position`.
     public boolean isAheadOfAll(long position) {
         return replicators.values().stream()
                 .allMatch(replicator -> replicator.isStreaming() && replicator.onDisk() < position);
     }
 
-    /// True if every replica that keeps up has everything.
+    /// Returns true if every in-sync replica has the whole log on disk.
     public boolean isShipped() {
         long end = parts.local().log().end();
         for (var replicator : replicators.values())

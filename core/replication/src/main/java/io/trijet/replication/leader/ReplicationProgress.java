@@ -20,7 +20,7 @@ import java.util.Optional;
 /// chunk.
 final class ReplicationProgress {
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
-    /// A shipment with less than this part of a chunk is not taken for load.
+    /// The divisor for detecting load: a batch smaller than the chunk size divided by this value indicates none.
     private static final int PARTS_OF_A_CHUNK = 64;
 
     private final NodeId to;
@@ -75,7 +75,7 @@ final class ReplicationProgress {
         return writtenThere;
     }
 
-    /// End of the log that the follower serves.
+    /// Returns the position up to which the follower serves reads.
     long served() {
         return served;
     }
@@ -88,13 +88,13 @@ final class ReplicationProgress {
         return isStalled;
     }
 
-    /// True if retention has deleted log that the follower still needs.
+    /// Returns true if retention has deleted records that the follower still needs.
     boolean isCutOff() {
         return Math.min(next.position(), writtenThere) < parts.local().log().startPosition();
     }
 
-    /// Sends what is new, at most one pass's worth, unless it gathers. True if the pass was too short for all
-    /// that could have been sent.
+    /// Sends up to `passBytes` of new records, unless they are delayed for batching or throttled. Returns true if
+    /// that limit left records unsent.
     boolean ship(long nowNanos) throws IOException {
         boolean isCopied = isCopied();
         if (isCopied && copy.rests(nowNanos, parts.local().log().writtenEnd())) return false;
@@ -112,14 +112,15 @@ final class ReplicationProgress {
         return hasMore;
     }
 
-    /// It has so much to catch up with that nobody waits for it, and no majority needs it.
+    /// Returns true if the follower is far behind and does not count toward the quorum, so that its catch-up may be
+    /// throttled.
     private boolean isCopied() {
         return !confirms && unsent() > parts.config().limits().inSyncLagBytes();
     }
 
-    /// Two shipments in flight keep the follower busy: it fsyncs one while the next waits. Records written
-    /// meanwhile are batched, which lowers the cost per message at both ends; so are records that wait for the
-    /// leader's next fsync. A full chunk is always sent.
+    /// Returns true if unsent records should wait to form a larger batch, which lowers the cost per message at both
+    /// ends. They wait for the leader's next fsync, and while two batches are in flight: the follower fsyncs one
+    /// while the next is queued. A full chunk is always sent.
     private boolean gathers(long nowNanos) {
         boolean isBusy =
                 onDisk < shipmentBeforeEnd || parts.local().isGathered(next.position()) || isHeldBack(nowNanos);
@@ -130,13 +131,14 @@ final class ReplicationProgress {
         return parts.local().log().writtenEnd() - next.position();
     }
 
-    /// Whether no acknowledgement waits for this follower: it gets larger and rarer appends.
+    /// Sets whether this follower may lag because no acknowledgement waits for it. It then receives larger, less
+    /// frequent appends.
     void trail(boolean newTrails) {
         trails = newTrails;
     }
 
-    /// True if something waits only because the follower trails or is copied; `heldUntil` says how long. Without
-    /// load nothing does: a change of topics or users is everywhere at once.
+    /// Returns true if records are delayed, until `heldUntil`, only because the follower may lag or is throttled.
+    /// Without load nothing is delayed, so a change of topics or users reaches all members immediately.
     boolean isHeldBack(long nowNanos) {
         if (nowNanos < copy.restsUntil()) return unsent() > 0;
         boolean isUnderLoad = shippedBytes >= shipping.chunkBytes() / PARTS_OF_A_CHUNK;
@@ -160,7 +162,7 @@ final class ReplicationProgress {
         return false;
     }
 
-    /// Returns how many bytes: none while what comes next is damaged here.
+    /// Sends one chunk and returns its size in bytes; 0 if the next record is corrupt in the local log.
     private int shipChunk(long nowNanos) throws IOException {
         var log = parts.local().log();
         int max = soundBytes();
@@ -176,12 +178,12 @@ final class ReplicationProgress {
             parts.meter().add(ReplicationMetric.BYTES_SHIPPED, bytes.byteSize());
             return (int) bytes.byteSize();
         } catch (CorruptRecordException _) {
-            // The log looks into it.
+            // The log investigates the corruption itself.
             return 0;
         }
     }
 
-    /// How much may be shipped before the first damaged record that is known, a chunk at most.
+    /// Returns the number of bytes that may be sent before the next known corrupt range, at most one chunk.
     private int soundBytes() {
         long max = shipping.chunkBytes();
         for (var corruptRange : parts.local().log().corruptRanges()) {
@@ -191,14 +193,15 @@ final class ReplicationProgress {
         return (int) max;
     }
 
-    /// The end's point is at hand; one in the middle has to be looked up. Empty if the record there is damaged.
+    /// Returns the log point at `position`, which needs a lookup except at the log's end. Empty if the record there
+    /// is corrupt.
     private Optional<LogPoint> pointAt(long position) throws IOException {
         var log = parts.local().log();
         if (position == log.end()) return Optional.of(log.lastPoint());
         try {
             return Optional.of(log.pointAt(position));
         } catch (CorruptRecordException e) {
-            // The log looks into it.
+            // The log investigates the corruption itself.
             return Optional.empty();
         }
     }
@@ -209,7 +212,7 @@ final class ReplicationProgress {
         parts.channel().send(to, new Append(term, link, next, reportedSafeEnd, nowNanos, records));
     }
 
-    /// True if everything was sent, but not the latest safe end.
+    /// Returns true if all records were sent, but the latest safe end was not.
     boolean owesSafeEnd() {
         return reportedSafeEnd < parts.local().safeEnd()
                 && next.position() == parts.local().log().writtenEnd();
@@ -241,7 +244,7 @@ final class ReplicationProgress {
         if (isQuiet) send(NOTHING, nowNanos);
     }
 
-    /// Continues from the position that is known to have arrived.
+    /// Retransmits from the last position that the follower is known to have received.
     void resend(long nowNanos) throws IOException {
         arrivedNanos = nowNanos;
         if (next.position() == writtenThere) return;
@@ -258,11 +261,11 @@ final class ReplicationProgress {
     void appended(Appended appended, long nowNanos) throws IOException {
         boolean isPossible = appended.progress() <= appended.written() && appended.written() <= sentEnd;
         if (!isPossible) {
-            // Never sent on this link: nothing it says can be counted.
+            // The response is inconsistent, or covers data that was never sent in this session, so ignore it.
             parts.meter().add(ReplicationMetric.MALFORMED, 1);
             return;
         }
-        // It stops to confirm when it finds damage, until that is repaired.
+        // A follower that finds corruption stops counting until it is repaired.
         confirms = appended.confirms();
         served = Math.max(served, appended.served());
         if (appended.written() > writtenThere) {
@@ -274,11 +277,11 @@ final class ReplicationProgress {
             movedNanos = nowNanos;
             isStalled = false;
         }
-        // A duplicate that arrived meanwhile need not be sent again.
+        // Skip the retransmission of records that have arrived meanwhile.
         if (next.position() < writtenThere) next = pointAt(writtenThere).orElse(next);
         parts.meter().observe(ReplicationMetric.ACK_ROUND_TRIP, Math.max(0, nowNanos - appended.echoNanos()));
         boolean isMissing = appended.isGap() && appended.written() == writtenThere && next.position() > writtenThere;
-        // One gap is reported by everything that came behind it: it is answered once per round trip.
+        // Every append after a gap reports that gap, so retransmit only once per round trip.
         if (isMissing && appended.echoNanos() > resentNanos) {
             resentNanos = nowNanos;
             resend(nowNanos);

@@ -31,7 +31,8 @@ final class ServedWaits {
         return waits.isEmpty();
     }
 
-    /// Every live member serves up to `served`.
+    /// Completes the waits that have timed out or are covered by `served`, the position that every live member
+    /// serves.
     void release(long served, long nowNanos) {
         for (var oldest = waits.peek(); oldest != null; oldest = waits.peek()) {
             boolean isOver = oldest.position <= served || oldest.deadlineNanos - nowNanos <= 0;
@@ -41,7 +42,7 @@ final class ServedWaits {
         }
     }
 
-    /// The leadership has ended: nobody will report any more.
+    /// Completes all waits when leadership ends, since no further progress reports will arrive.
     void releaseAll() {
         for (int count = waits.size(); count > 0; count--) waits.remove().then.run();
     }

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 
-/// Chooses the followers that may trail: those whose replicas no acknowledgement waits for, as long as the others make
-/// everything safe in time. They receive the log in larger and less frequent appends, which cost them and the leader
+/// Chooses the followers that may trail: those whose replicas no acknowledgement waits for, as long as the others
+/// commit everything in time. They receive the log in larger and less frequent appends, which cost them and the leader
 /// less.
 ///
 /// Owned by the shard's lane.
 final class TrailingFollowers {
-    /// A follower that trails gets what is new so long after the append before, at the latest.
+    /// The maximum time after an append for which new records are withheld from a trailing follower.
     static final long INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
-    /// After something was not safe in time, all followers get everything at once for so long.
+    /// How long all followers receive records without delay after a commit was late.
     private static final long CAUTION_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Collection<FollowerReplicator> followers;
@@ -23,8 +23,8 @@ final class TrailingFollowers {
     private long cautiousUntil;
     private boolean isChosen;
 
-    /// `rule` says how many of the followers an acknowledgement waits for. Of equals the first ones are. `followers`
-    /// may change.
+    /// Creates an instance over a live view of the `followers`. `rule` determines how many of them an
+    /// acknowledgement waits for; in a tie, the first ones are chosen.
     TrailingFollowers(Collection<FollowerReplicator> followers, CommitRule rule) {
         this.followers = followers;
         this.rule = rule;
@@ -34,7 +34,7 @@ final class TrailingFollowers {
         return rule.needed(followers.size());
     }
 
-    /// Called before what the pass wrote is shipped.
+    /// Updates the choice of trailing followers. Called before newly written records are sent.
     void written(long nowNanos, long safeEnd, long writtenEnd) {
         if (followers.size() <= needed()) return;
         if (nowNanos - checkedNanos >= INTERVAL_NANOS) {
@@ -45,7 +45,8 @@ final class TrailingFollowers {
         if (!isChosen && nowNanos >= cautiousUntil) choose();
     }
 
-    /// A follower joined, left or is slow: a trailing follower may be needed now.
+    /// Suspends trailing for a while, because a follower joined, left or is slow, so that a commit may need any
+    /// follower.
     void beCautious(long nowNanos) {
         cautiousUntil = nowNanos + CAUTION_NANOS;
         isChosen = false;

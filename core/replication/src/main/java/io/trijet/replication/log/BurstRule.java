@@ -6,31 +6,31 @@ import io.trijet.environment.Tuning;
 
 /// Decides how long the first appends of a burst wait for the rest, so that all share one fsync.
 ///
-/// Clients that wait for their acknowledgements come back in bursts. If `FROM_WRITERS` or more appends were lately
-/// unacknowledged at once, as many are expected again. They are waited for half as long as a commit takes, so the wait
-/// is longest where processors or disks are the limit, and hardly counts where they are not.
+/// Clients that wait for their acknowledgements send in bursts. If `FROM_WRITERS` or more appends were recently
+/// unacknowledged at once, the same number is expected again. The wait is half the commit latency, so it is longest
+/// where CPUs or disks are the bottleneck, and negligible elsewhere.
 ///
 /// Owned by the shard's lane.
 final class BurstRule {
     static final Tunable FROM_WRITERS = new Tunable("BurstRule.FROM_WRITERS", 32, 2);
-    /// After a pause of so many longest waits, the writers have left.
+    /// The idle time, as a multiple of the maximum wait, after which the writers are assumed to have left.
     static final int FORGET_AFTER_WAITS = 50;
 
     private static final long NONE = -1;
 
     private final long maxWaitNanos;
     private final int fromWriters;
-    /// The most appends that were unacknowledged at once. It decays with each fsync that sees fewer.
+    /// The peak number of concurrently unacknowledged appends. It decays with each fsync that sees fewer.
     private int writerCount;
-    // The appends that wait for the next fsync, and since when.
+    // The number of appends that wait for the next fsync.
     private int pendingCount;
     private long pendingSinceNanos;
-    /// The appends of the last fsync, until they are safe.
+    /// The number of appends in the last fsync; 0 once they are committed.
     private int unsafeCount;
 
     private long lastEnd;
     private long lastNanos;
-    // The commit that is being timed, and the average of the earlier ones.
+    // The end position of the commit whose latency is being measured for the average `commitNanos`, or `NONE`.
     private long timedEnd = NONE;
     private long timedSinceNanos;
     private long commitNanos;
@@ -46,13 +46,13 @@ final class BurstRule {
         if (nowNanos - lastNanos > FORGET_AFTER_WAITS * maxWaitNanos) writerCount = 0;
     }
 
-    /// Until when the pending appends wait for others; `nowNanos` if no others are expected.
+    /// Returns the time until which the pending appends wait for others; `nowNanos` if no others are expected.
     long waitUntil(long nowNanos) {
         boolean expectsMore = writerCount >= fromWriters && pendingCount < writerCount;
         return expectsMore ? pendingSinceNanos + commitNanos / 2 : nowNanos;
     }
 
-    /// The fsync of the pending appends, which end at `end`, begins.
+    /// Called when the fsync of the pending appends, which end at `end`, starts.
     void fsyncBegins(long end, long nowNanos) {
         writerCount = Math.max(pendingCount + unsafeCount, writerCount - Math.ceilDiv(writerCount, 8));
         unsafeCount = pendingCount;

@@ -12,13 +12,13 @@ public final class DiskStallDetector {
     private long lastLookNanos;
     private long waitedNanos;
 
-    /// `beatNanos` is how often it is asked when all is well.
+    /// Creates a detector with the timeout `stallNanos`. `heartbeatNanos` is the normal interval between checks.
     public DiskStallDetector(long stallNanos, long heartbeatNanos) {
         this.stallNanos = stallNanos;
         this.heartbeatNanos = heartbeatNanos;
     }
 
-    /// True while written bytes have waited too long without any of them being fsynced.
+    /// Returns true if written bytes have waited too long without any of them being fsynced.
     public boolean isStuck(long writtenEnd, long persistedEnd, long nowNanos) {
         boolean moves = persistedEnd >= writtenEnd || persistedEnd != lastPersisted;
         waitedNanos = moves ? 0 : waitedNanos + Math.min(nowNanos - lastLookNanos, 2 * heartbeatNanos);

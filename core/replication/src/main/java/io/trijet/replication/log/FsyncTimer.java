@@ -19,7 +19,8 @@ final class FsyncTimer {
         this.took = took;
     }
 
-    /// The log is written up to `end`, and will be fsynced. A smaller end than before means that it was truncated.
+    /// Called when the log is written up to `end` and awaits an fsync. A lower `end` than before indicates a
+    /// truncation.
     void written(long end, long persistedEnd) {
         if (awaitedEnd != NONE && end >= awaitedEnd && persistedEnd < awaitedEnd) return;
         awaitedEnd = end > persistedEnd ? end : NONE;

@@ -41,10 +41,11 @@ final class GroupCommit {
     private long beganNanos;
     private long dueNanos;
     private boolean isStopped;
-    /// Fires when the next fsync is due. Null while none is deferred.
+    /// The timer of the deferred fsync; null if none is deferred.
     private @Nullable Timer timer;
 
-    /// `whenGathered` is notified when the delay has elapsed and a deferred fsync has started.
+    /// Creates a group commit that calls `whenGathered` whenever a delay has elapsed and the deferred fsync has
+    /// started.
     GroupCommit(
             Log log,
             Lane lane,
@@ -73,7 +74,7 @@ final class GroupCommit {
         burst.safe(end, clock.nanos());
     }
 
-    /// A pass wrote something: it is fsynced now or soon, or together with the data that is already deferred.
+    /// Called after a write to the log. Starts an fsync now, or defers it so that it covers further writes.
     void written(boolean leads) throws IOException {
         if (isStopped) return;
         long now = clock.nanos();
@@ -88,7 +89,7 @@ final class GroupCommit {
         }
     }
 
-    /// True if everything written from `position` on waits for a deferred fsync.
+    /// Returns true if everything written from `position` on waits for a deferred fsync.
     boolean isPutOff(long position) {
         return timer != null && position >= asked;
     }
@@ -114,7 +115,7 @@ final class GroupCommit {
         log.persist();
     }
 
-    /// No further fsyncs are started.
+    /// Cancels the deferred fsync, and starts no further ones.
     void stop() {
         isStopped = true;
         if (timer != null) timer.cancel();

@@ -55,7 +55,7 @@ public final class ReplicatedLog {
     private final GroupCommit commit;
     private final FsyncTimer fsyncs;
     private final int scanBytes;
-    /// Both are there from `start` on.
+    /// The listener; like `pass`, null until `start`.
     private Replication.@Nullable Listener listener;
     private @Nullable Pass pass;
     private boolean isPassDue;
@@ -69,7 +69,8 @@ public final class ReplicatedLog {
     private String trouble = "";
     private long safeEnd;
 
-    /// Present while this log may have records that its generation lacks: up to here it has none.
+    /// The position up to which this log certainly matches its generation; present only while later records may
+    /// not.
     private OptionalLong sharedEnd = OptionalLong.empty();
 
     private long cutBytes;
@@ -79,10 +80,10 @@ public final class ReplicatedLog {
 
     /// Listener for what was written and fsynced at the end of a pass.
     public interface Pass {
-        /// What was appended is in the file: ship it.
+        /// Called when appended records have been written to the file, and can be sent to followers.
         void written() throws IOException;
 
-        /// `progress` moved.
+        /// Called when the on-disk position (`progress`) has advanced.
         void progressed() throws IOException;
     }
 
@@ -113,7 +114,7 @@ public final class ReplicatedLog {
                 config.pace().stall().toNanos(), config.pace().heartbeat().toNanos());
     }
 
-    /// Finishes what a crash interrupted and says how far the log is known to be safe.
+    /// Completes any work that a crash interrupted, and reports the known safe end to the listener.
     public void start(Replication.Listener reported, Pass whenPassEnds) throws IOException {
         listener = reported;
         pass = whenPassEnds;
@@ -124,13 +125,14 @@ public final class ReplicatedLog {
             raiseSafe(Math.max(Math.max(store.safeEndFile().marked(), checkpointed()), log.startPosition()));
     }
 
-    /// A checkpoint is of what was safe; it may be younger than the mark.
+    /// Returns the position of the latest checkpoint, or 0. It is committed, and may be ahead of the saved safe
+    /// end.
     private long checkpointed() throws IOException {
         var latest = checkpoints.latest();
         return latest.isPresent() ? Math.min(latest.get().position(), log.end()) : 0;
     }
 
-    /// The broker's state that belongs to this log.
+    /// Returns the broker state that belongs to this log.
     public ReplicatedState state() {
         return state;
     }
@@ -160,17 +162,20 @@ public final class ReplicatedLog {
         return safeEnd;
     }
 
-    /// The safe end as far as others may rely on it.
+    /// Returns the safe end that other members may rely on, which is 0 while a forced recovery has superseded this
+    /// log.
     public long vouchedEnd() {
         return isSuperseded() ? 0 : safeEnd;
     }
 
-    /// True from a forced recovery by another member until this log is known to be a prefix of a leader's.
+    /// Returns true after a forced recovery by another member, until this log is known to be a prefix of a
+    /// leader's.
     public boolean isSuperseded() {
         return sharedEnd.isPresent();
     }
 
-    /// This member belongs to a generation that another member has founded.
+    /// Marks this log as superseded if it predates `generation`, which another member's forced recovery has
+    /// created.
     public void follow(Generation generation) {
         long lastTerm = log.lastPoint().term();
         if (lastTerm >= generation.firstTerm() || log.end() == 0) return;
@@ -182,13 +187,13 @@ public final class ReplicatedLog {
         hasCaughtUp = false;
     }
 
-    /// All of this log belongs to its generation.
+    /// Records that the whole log belongs to the current generation, so that it is no longer superseded.
     public void agrees() {
         sharedEnd = OptionalLong.empty();
     }
 
-    /// The whole log is about to be discarded: first keeps in `diverged/` what its generation may lack.
-    /// False if it `mustWaitForReaders`, or if the disk has no room for that.
+    /// Saves the records that the current generation may lack in `diverged/`, before the whole log is discarded.
+    /// Returns false if that must wait for readers (`mustWaitForReaders`) or for disk space.
     public boolean keepUnshared() throws IOException {
         long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
         if (from >= log.end()) return true;
@@ -202,8 +207,9 @@ public final class ReplicatedLog {
         return true;
     }
 
-    /// True while a cut at `position` would overwrite a response that waits for a client; the leader asks again.
-    /// Responses hold only safe records, so a cut at or above the safe end never waits.
+    /// Returns true while a truncation at `position` would overwrite a response that is still being sent to a
+    /// client; the leader retries. Responses hold only committed records, so a truncation at or above the safe end
+    /// never waits.
     public boolean mustWaitForReaders(long position) {
         boolean mustWait = !log.recallViews(position);
         if (mustWait) meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
@@ -220,7 +226,7 @@ public final class ReplicatedLog {
         return trouble;
     }
 
-    /// The last changes of this member's standing, oldest first.
+    /// Returns the latest leadership changes that this member observed, oldest first.
     public List<LeadershipChange> changes() {
         return history.latest();
     }
@@ -233,12 +239,12 @@ public final class ReplicatedLog {
         return cutMessages;
     }
 
-    /// How far the log is on the disk, as `flush` means it.
+    /// Returns the on-disk position: the fsynced end with `flush=sync`, otherwise the written end.
     public long progress() {
         return config.flush() == FlushMode.SYNC ? log.persistedEnd() : log.writtenEnd();
     }
 
-    /// The log grew: it is written, fsynced and shipped at the end of this pass.
+    /// Schedules appended records to be written, fsynced and replicated at the end of the lane's current pass.
     public void onAppended() {
         if (config.flush() == FlushMode.SYNC) commit.appended();
         if (isPassDue) return;
@@ -265,7 +271,7 @@ public final class ReplicatedLog {
         }
     }
 
-    /// True if everything from `position` on waits for the next fsync: it is shipped when that starts.
+    /// Returns true if all records from `position` on wait for the next fsync. They are replicated when it starts.
     public boolean isGathered(long position) {
         return commit.isPutOff(position);
     }
@@ -278,13 +284,13 @@ public final class ReplicatedLog {
         }
     }
 
-    /// Nothing becomes safe through this member any more.
+    /// Stops advancing the safe end on this member.
     public void freeze() {
         isFrozen = true;
     }
 
-    /// Announces that everything below `end` is safe. A member in trouble, on its way out, or without a state
-    /// announces nothing.
+    /// Advances the safe end to `end` and notifies the listener. Does nothing while the disk is stalled, the member
+    /// is draining, or the broker state is missing.
     public void raiseSafe(long end) {
         if (end <= safeEnd || isFrozen || !state.isHere() || !trouble.isEmpty()) return;
         assert end <= log.writtenEnd() : "safe end " + end + " past written end " + log.writtenEnd();
@@ -294,7 +300,7 @@ public final class ReplicatedLog {
         listener().safe(end);
     }
 
-    /// This member's vote is on the disk.
+    /// Adds a vote that has been persisted to the leadership history.
     public void voted(long term, NodeId candidate) {
         history.voted(term, candidate);
     }
@@ -303,7 +309,7 @@ public final class ReplicatedLog {
         history.handedOver(term, to, why);
     }
 
-    /// True once this member has had all that its leader called safe, or has led: since it started.
+    /// Returns true if this member has caught up with a leader, or has been the leader, since it started.
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }
@@ -341,12 +347,12 @@ public final class ReplicatedLog {
         }
     }
 
-    /// Remembers the safe end for the next start: durable on return.
+    /// Saves the safe end for the next start. Durable on return.
     void saveMark() throws IOException {
         store.safeEndFile().set(safeEnd);
     }
 
-    /// Like `saveMark`, but does nothing on a full disk, where the log must still be deleted.
+    /// Saves the safe end durably, unless the disk is full: deleting old segments must still be possible then.
     public void saveSafeEnd() throws IOException {
         if (!isDead && store.safeEndFile().hasRoom()) saveMark();
     }
@@ -374,24 +380,24 @@ public final class ReplicatedLog {
         listener().troubled(trouble);
     }
 
-    /// Nothing of what this log once had is lost, for now or until it is fetched.
+    /// Returns true if the log has no corrupt range, and no lost tail that remains to be fetched.
     public boolean isWhole() {
         return log.damage().isEmpty() && log.corruptRanges().isEmpty();
     }
 
-    /// Cuts the log back to `position`, keeping the bytes aside. Returns how many messages that costs.
+    /// Truncates the log to `position`, saving the tail in `diverged/`. Returns the number of truncated messages.
     public long cutTo(long position) throws IOException {
         long messages = cutQuietly(position);
         state.cutTo(position);
         return messages;
     }
 
-    /// The same without notifying the broker, whose state will be replaced.
+    /// Truncates the log like `cutTo`, but does not notify the broker, whose state will be replaced.
     public long cutQuietly(long position) throws IOException {
         state.gone();
         log.write();
         long messages = messagesFrom(position);
-        // Before the cut: a mark above it must not vouch for what is written there later.
+        // Lower the saved safe end first, so that it never covers records that are written there later.
         lowerMark(position);
         long bytes = log.truncateTo(position);
         safeEnd = Math.min(safeEnd, position);
@@ -406,7 +412,7 @@ public final class ReplicatedLog {
         return messages;
     }
 
-    /// What was cut here, or at a member that came back.
+    /// Counts a truncation of this log, or one that a rejoining member has reported.
     public void countCut(long bytes, long messages) {
         cutBytes += bytes;
         cutMessages += messages;
@@ -446,7 +452,7 @@ public final class ReplicatedLog {
         }
     }
 
-    /// The disk failed or an invariant broke: says so once, and does nothing from then on.
+    /// Reports a disk failure or a violated invariant to the listener once, and stops all further work.
     public void fail(IOException why) {
         if (isDead) return;
         isDead = true;

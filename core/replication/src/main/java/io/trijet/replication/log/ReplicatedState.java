@@ -11,8 +11,8 @@ import java.lang.foreign.MemorySegment;
 
 /// The broker state that belongs to the replicated log: present, in transit as a leader's snapshot, or missing.
 ///
-/// Owned by the shard's lane. The state can be rebuilt from a checkpoint, or from a log that reaches back to the very
-/// beginning. While it is not present, this member does not contribute to making records safe.
+/// Owned by the shard's lane. The state can be rebuilt from a checkpoint, or from a log that starts at position 0.
+/// While it is not present, this member does not contribute to commits.
 public final class ReplicatedState {
     private final ReplicatedLog owner;
     private final Log log;
@@ -32,12 +32,13 @@ public final class ReplicatedState {
         installing = new SnapshotInstall(parts, store, new Installed());
     }
 
-    /// `isAlone`: there is no other member that could send a snapshot.
+    /// Resumes an interrupted snapshot install, and determines whether the state is available. `isAlone` is true if
+    /// there is no other member that could send a snapshot.
     void start(boolean isAlone) throws IOException {
         installing.start();
-        // Positions that the mark covered but a power failure lost may be rewritten with different records.
+        // Positions below the saved safe end that a power failure lost may be rewritten with different records.
         owner.lowerMark(log.end());
-        // Without a state to begin with nothing can be served: a leader has to send one first.
+        // Without an initial state nothing can be served until a leader sends a snapshot.
         isHere = !installing.isUnderWay() && isRebuildable(log.end());
         if (needsSnapshot() && !isAlone) emptyState();
     }
@@ -46,17 +47,17 @@ public final class ReplicatedState {
         installing.takeWhenThere();
     }
 
-    /// The safe end is remembered on disk: a snapshot that it covers need not be kept.
+    /// Called whenever the safe end is saved periodically. Deletes the stored snapshot if it is no longer needed.
     void marked() throws IOException {
         installing.forgetIfOver();
     }
 
-    /// The log is being cut: what the broker has may be of records that go.
+    /// Marks the state as unavailable before a truncation, because it may derive from the truncated records.
     void gone() {
         isHere = false;
     }
 
-    /// The log was cut back to `position`, from where the broker goes on.
+    /// Notifies the broker that the log was truncated to `position`, unless a snapshot is being installed.
     void cutTo(long position) {
         if (installing.isUnderWay()) return;
         isHere = true;
@@ -64,7 +65,8 @@ public final class ReplicatedState {
         owner.listener().truncated(position);
     }
 
-    /// True if the broker's state can be had at `position` from a checkpoint or the log's very beginning.
+    /// Returns true if the broker's state at `position` can be rebuilt from a checkpoint, or from a log that starts
+    /// at 0.
     public boolean isRebuildable(long position) throws IOException {
         if (installing.isUnderWay()) return true;
         return !kept.isIncomplete() && hasCheckpoint(position);
@@ -72,7 +74,7 @@ public final class ReplicatedState {
 
     private boolean hasCheckpoint(long position) throws IOException {
         if (log.startPosition() == 0) return true;
-        // Reported at startup, and nothing has been deleted since.
+        // A stored snapshot was delivered to the broker at startup, and nothing has been deleted since.
         var snapshotAt = store.snapshotStateAt();
         if (snapshotAt.isPresent() && position == log.end())
             return snapshotAt.get().position() <= position;
@@ -82,38 +84,40 @@ public final class ReplicatedState {
                 && latest.get().position() <= position;
     }
 
-    /// False while the broker's state has yet to come from a leader, or kept messages from any member.
+    /// Returns false while this member waits for the broker state from a leader, or for kept messages from any
+    /// member.
     public boolean isHere() {
         return isHere && !kept.isIncomplete();
     }
 
-    /// True while a snapshot is decoded, which needs nothing more from other members.
+    /// Returns true while a snapshot is being decoded, which needs nothing more from other members.
     public boolean isLoading() {
         return installing.isLoading();
     }
 
-    /// The state cannot be had here and none is on its way.
+    /// Returns true if the state cannot be rebuilt locally, and no snapshot is being installed.
     public boolean needsSnapshot() {
         return !isHere && !installing.isUnderWay();
     }
 
-    /// The broker's state cannot be had here: it has none until a leader sends one.
+    /// Discards the broker's state, which cannot be rebuilt locally. The broker has none until a leader sends a
+    /// snapshot.
     public void emptyState() {
         isHere = false;
         if (isEmptied) return;
         isEmptied = true;
-        // What retention deleted was safe.
+        // Retention deletes only committed records.
         owner.placeSafeEnd(Math.max(owner.safeEnd(), log.startPosition()));
         owner.listener().emptied(log.startPosition());
     }
 
-    /// What lies below the point where another log begins cannot be read here: it goes.
-    /// What the others have kept of it is then fetched by `KeptFetch`, which needs no leader.
-    /// If the broker cannot keep its state then, that has to come from a leader. False if nothing went: a
-    /// state is on its way, or the log is not safe so far.
+    /// Deletes the unreadable log below `first`, where another member's log starts. `KeptFetch` then fetches the
+    /// kept messages of that range, which needs no leader. If the broker cannot retain its state, a leader must
+    /// send a snapshot. Returns false if nothing was deleted, for example because a snapshot is being installed or
+    /// `first` is above the safe end.
     public boolean giveUpBelow(LogPoint first) throws IOException {
         if (first.position() > owner.safeEnd() || installing.isUnderWay()) return false;
-        // First: begun again, a former snapshot would take the log with it.
+        // Delete the stored snapshot first: resuming its install after a restart would reset the log.
         store.clearSnapshot();
         boolean wasWhole = !kept.isIncomplete();
         kept.passedOver();
@@ -123,24 +127,24 @@ public final class ReplicatedState {
         return begins;
     }
 
-    /// True if the broker goes on with its state, without the records below `position`.
+    /// Returns true if the broker can retain its state without the records below `position`.
     private boolean begun(long position) throws IOException {
         return isHere && hasCheckpoint(log.end()) && owner.listener().begun(position);
     }
 
-    /// Deletes this member's replica: the log becomes as empty as a new one that begins at `origin`. Call only
-    /// after its directory has stopped counting.
+    /// Deletes this member's replica by resetting the log to an empty one at `origin`. Call only after its
+    /// directory has stopped counting toward the quorum.
     public void giveUp(LogPoint origin) throws IOException {
         installing.adopt(new HardStateStore.Snapshot(origin, origin, MemorySegment.NULL));
     }
 
-    /// Takes a leader's checkpoint.
+    /// Starts installing a snapshot from the leader.
     public void adopt(HardStateStore.Snapshot snapshot) throws IOException {
         installing.adopt(snapshot);
     }
 
     private final class Installed implements SnapshotInstall.Taker {
-        /// A mark below both logs, so that neither is vouched for beyond what is known at each step.
+        /// Lowers the saved safe end, so that it is valid for both the old and the new log at every step.
         @Override
         public void beginsAnew(long position) throws IOException {
             owner.lowerMark(position);
@@ -171,7 +175,7 @@ public final class ReplicatedState {
             owner.raiseSafe(known);
         }
 
-        /// A log that begins at the very beginning is enough to rebuild its state.
+        /// Rebuilds the state from local data if possible, for example from a log that starts at position 0.
         @Override
         public void losesState() throws IOException {
             isHere = isRebuildable(log.end());

@@ -30,26 +30,27 @@ public final class SnapshotInstall {
     private final KeptExchange kept;
     private final Meter meter;
     private final Taker taker;
-    // The point that the log must reach before the state becomes this log's.
+    // The point that the log must reach before the snapshot's state is applied; empty if no install is in progress.
     private Optional<LogPoint> awaited = Optional.empty();
-    // The stored snapshot, once the log has reached that point.
+    // The stored snapshot while it is being decoded, after the log has reached `awaited`.
     private Optional<HardStateStore.Snapshot> loading = Optional.empty();
 
-    /// Callbacks for the time without a state.
+    /// Receives the steps of a snapshot install.
     public interface Taker {
-        /// The log is about to restart at `position`: everything stored about it must hold for both logs.
+        /// Called before the log is reset to `position`. All metadata on disk must then be valid for both the old
+        /// and the new log.
         void beginsAnew(long position) throws IOException;
 
-        /// There is no state from now on. `isKept` if the log is unchanged; otherwise it is empty and begins
-        /// at `begin`.
+        /// Called when the broker state becomes unavailable. If `isKept`, the log is unchanged; otherwise it is
+        /// empty and starts at `begin`.
         void awaitsState(LogPoint begin, boolean isKept);
 
-        /// See `Replication.Listener.load`.
+        /// Continues decoding the state, and returns true when done. See `Replication.Listener.load`.
         boolean load(MemorySegment state);
 
         void takesState(HardStateStore.Snapshot snapshot);
 
-        /// The log diverged: the state will never be this log's.
+        /// Called when the snapshot is discarded because the log has diverged from it.
         void losesState() throws IOException;
     }
 
@@ -63,7 +64,7 @@ public final class SnapshotInstall {
         this.taker = taker;
     }
 
-    /// True if a state is stored that the log has not reached yet.
+    /// Returns true if a snapshot is stored whose state has not been applied yet.
     public boolean isUnderWay() {
         return awaited.isPresent();
     }
@@ -72,7 +73,8 @@ public final class SnapshotInstall {
         return loading.isPresent();
     }
 
-    /// Keeps the log if it ends where the leader continues; otherwise discards it and restarts there.
+    /// Starts installing a snapshot. Keeps the log if it ends where the leader continues; otherwise resets it to
+    /// that point.
     public void adopt(HardStateStore.Snapshot snapshot) throws IOException {
         boolean isKept = log.lastPoint().equals(snapshot.at());
         logger.warn(
@@ -98,7 +100,7 @@ public final class SnapshotInstall {
         if (begin.position() == 0) keepNothing();
     }
 
-    /// A log that begins at 0 has, or will have, everything itself.
+    /// Deletes all kept messages, because a log that starts at 0 contains, or will contain, every message.
     private void keepNothing() throws IOException {
         kept.clear();
         kept.complete();
@@ -128,8 +130,8 @@ public final class SnapshotInstall {
         takeWhenThere(_ -> true);
     }
 
-    /// Takes over the state once the log is durable up to its position, and is the log that it belongs to, and what
-    /// is kept besides the log is here as well.
+    /// Applies the snapshot's state once the log is durable up to its position and all kept messages are present.
+    /// Discards the snapshot if the log does not match it.
     public void takeWhenThere() throws IOException {
         takeWhenThere(taker::load);
     }
@@ -160,8 +162,8 @@ public final class SnapshotInstall {
         loading = Optional.empty();
     }
 
-    /// A log that went on in another term need not have a record that begins there: to read it would look like
-    /// damage.
+    /// Returns true if the log contains `point`. Compares terms first: a log that continued in another term may
+    /// have no record boundary there, and reading it would look like corruption.
     private boolean isOfThisLog(LogPoint point) throws IOException {
         return termBefore(point.position()) == point.term()
                 && log.pointAt(point.position()).equals(point);
@@ -173,7 +175,8 @@ public final class SnapshotInstall {
         return term;
     }
 
-    /// Now and then: the broker may have a checkpoint of its own by now.
+    /// Deletes the stored snapshot once the broker has a checkpoint that is at least as recent. Called
+    /// periodically.
     public void forgetIfOver() throws IOException {
         var snapshot = store.snapshotStateAt();
         if (awaited.isEmpty()

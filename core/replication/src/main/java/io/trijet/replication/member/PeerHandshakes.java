@@ -41,12 +41,13 @@ public final class PeerHandshakes {
 
     /// The state of this member that handshakes report to the others.
     public interface Self {
-        /// This member's promises count: it has forgotten nothing and its log and state are whole.
+        /// Returns true if this member counts toward a quorum: it has lost no hard state, and its log and broker
+        /// state are intact.
         boolean confirms();
 
         boolean leads();
 
-        /// Who votes; `Voters.UNKNOWN` where nobody does.
+        /// Returns the data directories that may vote; `Voters.UNKNOWN` in modes without elections.
         Voters voters();
     }
 
@@ -66,12 +67,12 @@ public final class PeerHandshakes {
         lastNonce = firstNonce;
     }
 
-    /// What every member last said of itself.
+    /// Returns the last handshake received from each member.
     public SequencedMap<NodeId, Hello> heard() {
         return Collections.unmodifiableSequencedMap(heard);
     }
 
-    /// The start of the log of this term's leader, as of its last hello.
+    /// Returns the start of the current leader's log, as of its last handshake.
     public Optional<LogPoint> leadersStart() {
         long term = store.remembered().term();
         return heard.values().stream()
@@ -80,8 +81,8 @@ public final class PeerHandshakes {
                 .max(Comparator.comparingLong(LogPoint::position));
     }
 
-    /// Where leaders are elected: the furthest point at which another member's log begins. A leader once logged
-    /// that nobody needs what lies below, and that was safe before anybody deleted it.
+    /// Returns the highest log start among the other members (`raft`). The records below it are no longer needed: a
+    /// leader committed that decision before any member deleted them.
     public Optional<LogPoint> furthestStart() {
         return heard.values().stream()
                 .filter(hello -> hello.identity().mode() == ReplicationMode.RAFT)
@@ -92,12 +93,12 @@ public final class PeerHandshakes {
                 .max(Comparator.comparingLong(LogPoint::position));
     }
 
-    /// What was said in an earlier generation means nothing in this one.
+    /// Discards the received handshakes, which are meaningless in a new generation.
     public void forget() {
         heard.clear();
     }
 
-    /// Asks a member how it stands. The answer carries the nonce that is returned.
+    /// Sends a handshake request, and returns the nonce that the response will carry.
     public long ask(NodeId to) throws IOException {
         lastNonce++;
         channel.send(to, hello(lastNonce, false));
@@ -125,8 +126,8 @@ public final class PeerHandshakes {
         return new Hello(remembered.term(), nonce, isAnswer, channel.identity(), state);
     }
 
-    /// Remembers what a member said. Once every other one has answered in this life, and its term was learned,
-    /// this member knows whatever a lost disk may have promised.
+    /// Records a member's handshake. Once all other members have responded to this process and their terms are
+    /// adopted, this member knows every term that a lost disk may have promised.
     public void heard(NodeId from, Hello hello) throws IOException {
         heard.put(from, hello);
         boolean isOurs = hello.isAnswer() && hello.link() > firstNonce && hello.link() <= lastNonce;
@@ -136,8 +137,8 @@ public final class PeerHandshakes {
             store.save(remembered.withLossy(hello.state().lossy()));
     }
 
-    /// Data that was lost here must be restored here first: otherwise the replica that a promotion relies on might
-    /// be this one.
+    /// Lets this member count again once all others have responded and it has refetched the committed data that it
+    /// lost. Otherwise a promotion might rely on this incomplete replica.
     public void confirmIfAllAnswered() throws IOException {
         if (store.remembered().isConfirmed() || !unanswered().isEmpty()) return;
         if (local.progress() >= furthestSafeEnd()) store.save(store.remembered().confirmed());
@@ -151,7 +152,8 @@ public final class PeerHandshakes {
                 .orElse(0);
     }
 
-    /// The members that must still respond before this member counts; empty if it counts.
+    /// Returns the members that must still respond before this member counts toward a quorum; empty if it already
+    /// does.
     public List<NodeId> missing() {
         if (store.remembered().isConfirmed()) return List.of();
         var unanswered = unanswered();

@@ -16,7 +16,7 @@ public final class PendingProbes {
         nanos[slot] = nowNanos;
     }
 
-    /// Empty for one that was not asked, or too long ago.
+    /// Returns when the handshake with `nonce` was sent; empty if the nonce is unknown or too old.
     public OptionalLong when(long nonce) {
         int slot = slot(nonce);
         return nonces[slot] == nonce && nonce != 0 ? OptionalLong.of(nanos[slot]) : OptionalLong.empty();

@@ -8,41 +8,40 @@ import java.lang.foreign.MemorySegment;
 
 /// The services that a member provides to its current role. On the shard's lane.
 public interface ReplicaContext {
-    /// Asks another member how it stands. Its answer carries the nonce that is returned.
+    /// Sends a handshake request, and returns the nonce that the response will carry.
     long greet(NodeId to);
 
     void send(NodeId to, MemberMessage message);
 
-    /// Records of another member were appended here, `position` being that of the first one. Before they are
-    /// written.
+    /// Called after replicated records were appended at `position`, and before they are written to the file.
     void copied(long position, MemorySegment records) throws IOException;
 
-    /// A number for a new conversation, higher than every one before.
+    /// Returns a new link (session id), which is higher than all earlier ones.
     long nextLink();
 
-    /// Whether the member gets the log from a leader here.
+    /// Returns true if the leader should replicate the log to `member`.
     default boolean feeds(NodeId member) {
         return true;
     }
 
-    /// As leader: whether the member can delete its replica, because it is no longer needed and that decision is
-    /// safe.
+    /// Returns true if this leader may instruct `member` to delete its replica: the replica is no longer needed,
+    /// and that decision is committed.
     default boolean canGiveUp(NodeId member) {
         return false;
     }
 
-    /// The leader instructs this member to delete its replica.
+    /// Deletes this member's replica, as instructed by the leader.
     default void giveUpCopy() throws IOException {}
 
-    /// False once the failure detector says that the member is DOWN.
+    /// Returns false if the failure detector considers the member DOWN.
     boolean isReachable(NodeId member);
 
-    /// This member's promises count: it has forgotten nothing and its log is whole.
+    /// Returns true if this member counts toward a quorum: it has lost no hard state, and its log is intact.
     boolean confirms();
 
-    /// This member's standing may be another one now.
+    /// Called when this member's role or its known leader may have changed.
     void leadershipChanged();
 
-    /// A broken invariant: the node must end.
+    /// Stops the node because of a disk failure or a violated invariant.
     void fail(IOException why);
 }

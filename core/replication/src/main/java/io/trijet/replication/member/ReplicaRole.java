@@ -11,28 +11,28 @@ import java.util.List;
 
 /// The role of a member in one term: leader, follower, or about to open the term. On the shard's lane.
 public interface ReplicaRole extends ReplicatedLog.Pass {
-    /// One word for people: `leader`, `follower` or `opening`.
+    /// Returns the role's display name: `leader`, `follower` or `opening`.
     String name();
 
     Leadership leadership();
 
-    /// Another member said how it stands.
+    /// Handles another member's handshake.
     void hello(NodeId from, Hello hello) throws IOException;
 
-    /// A message of this member's term.
+    /// Handles a message of the current term.
     void received(NodeId from, MemberMessage message) throws IOException;
 
-    /// With every heartbeat.
+    /// Called with every heartbeat.
     void tick(long nowNanos) throws IOException;
 
     void connected(NodeId member) throws IOException;
 
-    /// The failure detector judges a member otherwise than before.
+    /// Called when the failure detector reports a change of the member's health.
     void healthChanged(NodeId member) throws IOException;
 
-    /// Members came or left: these are the others now.
+    /// Called when members are added or removed, with all members except this one.
     default void othersAre(List<NodeId> others) throws IOException {}
 
-    /// Another role takes over.
+    /// Called when another role replaces this one.
     void end(String why);
 }

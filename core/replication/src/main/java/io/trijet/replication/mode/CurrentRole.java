@@ -29,7 +29,7 @@ final class CurrentRole {
     private ReplicaRole role;
     private Leadership reported = new Leadership.Following(-1, Optional.empty());
 
-    /// A member begins as a follower of nobody, in the last term that it knows.
+    /// Starts as a follower without a leader, in the last saved term.
     CurrentRole(ReplicationMode mode, Membership membership, MemberParts parts, ReplicaContext context) {
         this.mode = mode;
         this.membership = membership;
@@ -61,7 +61,7 @@ final class CurrentRole {
         return leading;
     }
 
-    /// Replicates in the term that was opened, and takes messages.
+    /// Starts replicating in the opened term, and lets the broker accept messages.
     void lead(LeaderRole leading) {
         leading.begin();
         context.leadershipChanged();
@@ -69,7 +69,7 @@ final class CurrentRole {
         parts.local().onAppended();
     }
 
-    /// Follows `leader`, or nobody yet, in `term`.
+    /// Becomes a follower in `term`. `leader` is empty if it is not known yet.
     void follow(long term, Optional<NodeId> leader, String why) {
         logger.info(
                 "broker={} role=follower term={} leader={} why=\"{}\" node={}",

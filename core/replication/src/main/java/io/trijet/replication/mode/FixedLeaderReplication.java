@@ -48,7 +48,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         log = given.log();
     }
 
-    /// A freshly formatted cluster leads at once: no member can have promised anything to anyone.
+    /// Returns true if this member is the configured leader of a newly formatted cluster. It may lead immediately,
+    /// because no member can have promised a term yet.
     private boolean isFounding() {
         boolean isConfigured = membership.configuredLeader().equals(membership.self());
         boolean isFresh = store.remembered().term() == 0 && log.end() == 0;
@@ -87,7 +88,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         current.follow(term, membership.openerAmongOthers(term), "another member is in term " + term);
     }
 
-    /// A higher term ends whatever this member did in an older one.
+    /// Adopts `term` if it is higher, and becomes a follower unless a promotion continues above that term.
     private void learnTerm(long term) throws IOException {
         var remembered = store.remembered();
         if (term <= remembered.term()) return;
@@ -125,13 +126,14 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         else meter.add(ReplicationMetric.MALFORMED, 1);
     }
 
-    /// Only the member that opened a term sends its log in that term before this member knows of it.
+    /// Returns true for a replication message from the member that opened the message's term. No other member
+    /// replicates in a term that this member does not know yet.
     private boolean isFromOpener(NodeId from, MemberMessage message) {
         boolean isFeeding = message instanceof MemberMessage.ToFollower;
         return isFeeding && TermNumbers.opener(message.term()) == membership.numberOf(from);
     }
 
-    // ---- What the broker asks
+    // ---- Calls from the broker
 
     @Override
     public Leadership leadership() {
@@ -186,7 +188,8 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         else otherwise.run();
     }
 
-    /// An operator decides who leads instead: no other member can know that what only this one had is not missed.
+    /// Logs an error if corrupt records exist only on this leader. An operator must choose a new leader, because no
+    /// other member can know whether those records may be discarded.
     private void reportDamage() {
         boolean isDamaged = isOnlyCopyDamaged();
         if (isDamaged && !hasReportedDamage)
@@ -212,7 +215,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         return view(role().name());
     }
 
-    // ---- What this mode decides
+    // ---- Mode-specific behaviour
 
     @Override
     void onStart() throws IOException {
@@ -234,7 +237,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         learnTerm(hello.term());
         if (!hello.isAnswer()) handshakes.answer(from, hello);
         handshakes.confirmIfAllAnswered();
-        // A promotion must not rest on what this member may have forgotten.
+        // A promotion must wait until this member's directory has been checked for a rollback.
         boolean isTooEarly = role() instanceof TermTakeover && !rollback.isCompared(from);
         if (!isTooEarly) role().hello(from, hello);
     }

@@ -34,8 +34,8 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Performs forced recoveries (`raft`): founds a generation when an operator requests it, and joins one that another
-/// member has founded. Owned by the shard's lane.
+/// Performs forced recoveries (`raft`): creates a generation when an operator requests it, and joins one that another
+/// member has created. Owned by the shard's lane.
 ///
 /// The generation is persisted first, and the term last. A start that finds a term below its generation's repeats the
 /// steps in between. Every member takes a new directory id, so that only the founder counts until the others are
@@ -98,7 +98,7 @@ final class ForcedRecovery {
                 exchange.conflict());
     }
 
-    /// The recoveries after which consumers are still checked.
+    /// Returns the forks of the recoveries for which consumers are still checked.
     List<Fork> forks() {
         long from = store.checkedFrom().orElse(Long.MAX_VALUE);
         return store.generation().foundings().stream()
@@ -110,7 +110,8 @@ final class ForcedRecovery {
                 .toList();
     }
 
-    /// The operator's command has relaxed the rule, until a voter of a second zone is back.
+    /// Returns true while a forced recovery suspends the two-zone requirement, which lasts until a second zone has
+    /// a voter again.
     private boolean waivesZones() {
         if (store.isRestored() || sites.acknowledgingZones().isEmpty()) return false;
         var zones = configurations.voting().voters().stream().mapToObj(this::zoneOf);
@@ -121,7 +122,7 @@ final class ForcedRecovery {
         return membership.member(number).map(sites::zoneOf).orElse("");
     }
 
-    /// `isComplete`: all vote that are to.
+    /// Called with every heartbeat. `isComplete` returns true once all desired members are voters.
     void tick(long nowNanos, BooleanSupplier isComplete) throws IOException {
         exchange.tick(nowNanos);
         survey.tick(nowNanos);
@@ -153,7 +154,8 @@ final class ForcedRecovery {
         }
     }
 
-    /// Consumers may have been given whatever is safe here, also if the founder believed that it had everything.
+    /// Joins a newer generation. Enables consumer checks if the local safe end is beyond the fork: consumers may
+    /// have received those records, even if the founder assumed that it had everything.
     private void join(NodeId from, GenerationState reported) throws IOException {
         var newer = reported.generation();
         long fork = newer.forkAfter(local.log().lastPoint().term());
@@ -195,7 +197,7 @@ final class ForcedRecovery {
                 mayLose,
                 membership.self());
         member.meter.add(ReplicationMetric.FORCED_RECOVERIES, 1);
-        // Also if nothing seems lost: the other nodes may have relaxed the zone rule unnoticed.
+        // Check consumers even if nothing seems lost: other nodes may have relaxed the zone requirement unnoticed.
         store.enter(newer, true, OptionalLong.of(newer.fork()));
         enter();
     }
@@ -217,7 +219,7 @@ final class ForcedRecovery {
         member.olderCopy();
     }
 
-    // ---- What an operator asks
+    // ---- Operator requests
 
     void recover(RecoveryRequest request, Consumer<RecoveryOutcome> outcome) throws IOException {
         var rejection = rejection();
@@ -225,7 +227,8 @@ final class ForcedRecovery {
         else survey.ask(answers -> outcome.accept(decide(request, answers)));
     }
 
-    /// A new data directory has not received the cluster's feature level.
+    /// Returns why a recovery request must be rejected, if it must. An empty data directory gets its own message,
+    /// because it has not received the cluster's feature level.
     private Optional<String> rejection() {
         if (survey.isBusy()) return Optional.of("another recovery request is being evaluated: try again");
         return level.rejection(FeatureLevel.RECOVERY, "forced recoveries")

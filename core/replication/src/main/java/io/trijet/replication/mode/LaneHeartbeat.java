@@ -18,7 +18,7 @@ final class LaneHeartbeat {
     private boolean wasLate;
     private boolean isLagging;
 
-    /// `onBeat` is called with the current time, until the member has stopped.
+    /// Creates a heartbeat that calls `onBeat` with the current time, until the member has stopped.
     LaneHeartbeat(MemberParts parts, FailureDetector detector, BooleanSupplier isEnded, LongConsumer onBeat) {
         this.parts = parts;
         this.detector = detector;
@@ -49,8 +49,8 @@ final class LaneHeartbeat {
         parts.lane().at(next, () -> beat(next));
     }
 
-    /// A lane that was late once stood still, as a rule with its whole process, and runs again. One that lags
-    /// is late again and again.
+    /// Reports the lane as lagging after two consecutive late heartbeats. A single one usually means that the whole
+    /// process was paused and has resumed.
     private void watchLane(long lateNanos) {
         detector.laneLags().report(source, lateNanos);
         boolean isLate = lateNanos >= parts.config().pace().stall().toNanos();

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class LeadershipHandover {
     private static final Logger logger = LoggerFactory.getLogger(LeadershipHandover.class);
 
-    /// Between two tries of a leader that does not vote any more.
+    /// The interval between transfer attempts by a leader that is no longer a voter.
     private static final long LEAVE_PAUSE_NANOS = 1_000_000_000L;
 
     /// The reasons for an automatic transfer, most urgent first. `successor` names a target if this member is no
@@ -55,7 +55,7 @@ final class LeadershipHandover {
         membership = member.membership;
     }
 
-    /// True unless leadership is being transferred, or the process is about to stop.
+    /// Returns true unless leadership is being transferred, or the process is about to stop.
     boolean isStaying() {
         return !transfers.isUnderWay() && !isLeaving;
     }
@@ -87,7 +87,7 @@ final class LeadershipHandover {
                 outcome -> logger.info("broker={} to={} why=\"{}\" outcome={}", member.shard, to, why, outcome));
     }
 
-    /// The outcome comes once. `why`, for people: a phrase.
+    /// Transfers leadership to `to`, and reports the outcome once. `why` is a human-readable reason.
     void transfer(NodeId to, String why, Consumer<TransferOutcome> outcome) {
         if (transfers.to().filter(to::equals).isPresent()) {
             transfers.join(outcome);
@@ -123,7 +123,7 @@ final class LeadershipHandover {
                 .orElse("");
     }
 
-    /// The process is about to stop. `then` runs once leadership has been transferred, or cannot be.
+    /// Transfers leadership before a shutdown. Runs `then` once the transfer has finished, or is impossible.
     void leave(Runnable then) {
         if (isLeaving) throw new IllegalStateException("drained twice");
         isLeaving = true;
@@ -132,7 +132,7 @@ final class LeadershipHandover {
         else transfer(heir.get(), membership.self() + " is yielding all leadership", _ -> then.run());
     }
 
-    /// Who has most of the log among those that count.
+    /// Returns the in-sync voter with the longest log, excluding members that yield leadership.
     private Optional<NodeId> heir(LeaderRole leading) {
         Optional<NodeId> best = Optional.empty();
         for (var other : membership.others()) {

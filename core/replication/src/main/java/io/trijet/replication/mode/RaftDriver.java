@@ -107,13 +107,14 @@ final class RaftDriver {
         return core.role() instanceof RaftRole.Leader;
     }
 
-    /// See `Consensus.workingLeader`, as of now.
+    /// Returns the recently active leader, as of the current time. See `Consensus.workingLeader`.
     OptionalInt workingLeader() throws IOException {
         step(new Event.Persisted(local.progress()));
         return core.workingLeader();
     }
 
-    /// Whether no leadership ended soon lately, nor was anybody silent for long.
+    /// Returns true if leadership is stable: recently no leader was replaced early, and no member was silent for
+    /// long.
     boolean isCalm() {
         return core.isCalm(clock.nanos());
     }
@@ -130,14 +131,14 @@ final class RaftDriver {
         };
     }
 
-    /// Says whether this member may vote and lead now, if that changed.
+    /// Notifies the consensus core if this member's eligibility to vote and lead has changed.
     void eligible(boolean canVoteAndLead) throws IOException {
         if (canVoteAndLead == isEligible) return;
         isEligible = canVoteAndLead;
         decide(new Event.Eligible(canVoteAndLead));
     }
 
-    /// Says of which zones a commit needs two, if that changed.
+    /// Notifies the consensus core if the zones, of which a commit requires two, have changed.
     void zones(List<Set<NodeId>> now) throws IOException {
         if (now.isEmpty() && zones.isEmpty()) return;
         var numbered = now.stream()
@@ -148,7 +149,8 @@ final class RaftDriver {
         step(new Event.Zones(numbered));
     }
 
-    /// An event for which it matters where the log ends, and who votes therefore.
+    /// Updates the consensus core's log positions and voting configuration, and then passes it an event that
+    /// depends on them.
     void decide(Event event) throws IOException {
         if (configurations.cutTo(local.log().end())) votersChanged();
         local.log().write();
@@ -158,7 +160,7 @@ final class RaftDriver {
         step(event);
     }
 
-    /// Another configuration holds here.
+    /// Passes a changed voting configuration to the consensus core.
     void votersChanged() throws IOException {
         logger.info(
                 "broker={} {} term={} node={}",
@@ -169,7 +171,8 @@ final class RaftDriver {
         step(new Event.Configured(configurations.voting()));
     }
 
-    /// As leader: appends the next step towards these voters, if one is due. True if it did.
+    /// Appends the leader's next configuration in a change to `wanted`, if one is due. Returns true if it appended
+    /// one.
     boolean changeVoters(MemberSet wanted) throws IOException {
         var next = core.towards(wanted);
         if (next.isEmpty()) return false;
@@ -190,7 +193,8 @@ final class RaftDriver {
 
     void step(Event event) throws IOException {
         if (isClosed) return;
-        // A lane that was charged for its disk may see a little less than it saw in the task before.
+        // Keep time monotonic: a lane that was charged for disk time may read a slightly earlier time in its next
+        // task.
         steppedNanos = Math.max(steppedNanos, clock.nanos());
         due.addAll(core.step(steppedNanos, event));
         if (isCarryingOut) return;
@@ -207,7 +211,7 @@ final class RaftDriver {
         switch (effect) {
             case Effect.SaveHardState(var hardState) -> save(hardState);
             case Effect.Send(int to, var message) ->
-                // Who is not in this node's configuration yet cannot be asked.
+                // A voter that is not in this node's member list yet cannot be contacted.
                 membership.member(to).ifPresent(voter -> member.send(voter, new MemberMessage.Election(message)));
             case Effect.ChangeRole(RaftRole.Leader _, long term, var why) -> lead(term, why);
             case Effect.ChangeRole(RaftRole.Follower(var leader), long term, var why) ->
@@ -227,7 +231,7 @@ final class RaftDriver {
         member(hardState.votedFor()).ifPresent(candidate -> local.voted(hardState.term(), candidate));
     }
 
-    /// This member was elected.
+    /// Opens the term in which this member was elected, and starts leading.
     private void lead(long term, String why) throws IOException {
         var leading =
                 member.current.openTerm(term, new CommitRule.Committed(core::committed, () -> !zones.isEmpty()), why);
@@ -236,7 +240,7 @@ final class RaftDriver {
         member.current.lead(leading);
     }
 
-    /// This member does not lead (any more). `leader` is empty while it is not known who does.
+    /// Becomes or remains a follower. `leader` is empty while the leader is unknown.
     private void follow(long term, Optional<NodeId> leader, String why) {
         boolean goesOn = member.role() instanceof FollowerRole following && following.isOf(term, leader);
         if (goesOn) {
@@ -249,14 +253,14 @@ final class RaftDriver {
         transfers.stoodDown(leader, term);
     }
 
-    /// A majority has more of the log: advances the safe end, which releases the acknowledgements that wait for it.
+    /// Advances the safe end to the new commit position, which releases the acknowledgements that wait for it.
     private void commit() throws IOException {
         if (!(member.role() instanceof LeaderRole leading)) return;
         leading.progressed();
         if (admission.settle(local.safeEnd())) for (var other : membership.others()) member.greet(other);
     }
 
-    /// Runs `then` once it is certain that no other member leads, or else `otherwise`.
+    /// Runs `then` once a majority has confirmed this member's leadership, or `otherwise` if that fails.
     void confirmLead(Runnable then, Runnable otherwise) throws IOException {
         step(new Event.Read(reads.add(then, otherwise)));
     }
@@ -265,7 +269,8 @@ final class RaftDriver {
         return number.isEmpty() ? Optional.empty() : membership.member(number.getAsInt());
     }
 
-    /// A deadline mostly moves away: the alarm then rings too early, finds that out and is set again.
+    /// Schedules the timer for the consensus core's deadline. Deadlines usually move later, so an earlier timer is
+    /// kept, and reschedules itself when it fires.
     private void setAlarm() {
         long deadline = core.deadlineNanos();
         if (isClosed || deadline == Long.MAX_VALUE) return;

@@ -57,7 +57,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replication in `raft`: the leader is elected, and a record is safe once a majority has it.
+/// Replication in `raft`: the leader is elected, and a record is committed once a majority has it.
 ///
 /// Owned by the shard's lane. Incoming messages are dispatched to the current role, which moves the bytes in the same
 /// way as in every mode, and to the consensus core, whose decisions `RaftDriver` executes. Term, sender and shard are
@@ -116,10 +116,10 @@ final class RaftReplication extends ReplicatedMember {
                 + remembered + ": the vote was lost or is stale. " + DataDirectory.REPLACEMENT);
     }
 
-    // ---- In time
+    // ---- Periodic work
 
-    /// A member that may have forgotten, is not whole, does not keep up or is on its way out neither votes nor
-    /// leads.
+    /// Updates whether this member may vote and lead. It may not while it may have lost state, has a corrupt log,
+    /// is stalled or is draining.
     private void judgeEligibility() throws IOException {
         var status = recovery.status();
         raft.zones(status.waivesZones() ? List.of() : sites.acknowledgingZones());
@@ -161,7 +161,8 @@ final class RaftReplication extends ReplicatedMember {
         local.agrees();
     }
 
-    /// Nothing is logged that a member of an earlier version does not know.
+    /// Appends the next voting configuration if one is due, and returns true if it did. Does nothing below feature
+    /// level `VOTERS`, because earlier versions cannot read the record.
     private boolean changeVoters(LeaderRole leading) throws IOException {
         if (level.current() < FeatureLevel.VOTERS) return false;
         var now = configurations.voting();
@@ -171,10 +172,10 @@ final class RaftReplication extends ReplicatedMember {
         return isChanged;
     }
 
-    // ---- What the others say
+    // ---- Messages from other members
 
-    /// A new term must be on disk before this member does anything in it. If there is no space for that, the
-    /// message is ignored.
+    /// Returns true if the message must be ignored because the disk is too full to save its higher term. A term
+    /// must be on disk before this member acts in it.
     private boolean isUnheard(MemberMessage message) throws IOException {
         return message.term() > raft.term() && !store.canSave();
     }
@@ -188,7 +189,8 @@ final class RaftReplication extends ReplicatedMember {
         }
     }
 
-    /// A member answered what was sent at `echoNanos`: it is there, and so far.
+    /// Reports a follower's liveness and position to the consensus core, after it responded to a message sent at
+    /// `echoNanos`.
     private void acknowledged(NodeId from, long term, long echoNanos) throws IOException {
         if (!(role() instanceof LeaderRole leading)) return;
         var replicator = leading.replicator(from);
@@ -198,7 +200,7 @@ final class RaftReplication extends ReplicatedMember {
         else raft.step(event);
     }
 
-    // ---- What the broker asks
+    // ---- Calls from the broker
 
     @Override
     public Leadership leadership() {
@@ -248,7 +250,7 @@ final class RaftReplication extends ReplicatedMember {
             fail(e);
             return;
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
-            // Request handlers call this, and would fail only their request.
+            // Escalate the error: the calling request handler would otherwise fail only its own request.
             throw new UntrustedStateError("a step of Raft", e);
         }
         if (isHeartbeatDue) return;
@@ -256,7 +258,7 @@ final class RaftReplication extends ReplicatedMember {
         lane.defer(this::heartbeat);
     }
 
-    /// One round for all that asked in this pass.
+    /// Sends one round of heartbeats for all leadership confirmations requested in this pass of the lane.
     private void heartbeat() {
         isHeartbeatDue = false;
         if (!isEnded() && role() instanceof LeaderRole leading) leading.heartbeat();
@@ -281,7 +283,7 @@ final class RaftReplication extends ReplicatedMember {
         super.close();
     }
 
-    // ---- What this mode decides
+    // ---- Mode-specific behaviour
 
     @Override
     void onStart() throws IOException {
@@ -290,7 +292,8 @@ final class RaftReplication extends ReplicatedMember {
         leadershipChanged();
     }
 
-    /// Half of it may be known already, if the process ended between the two.
+    /// Saves the admitted directories and the initial voting configuration of a new shard. After a crash between
+    /// the two steps, the directories are already saved.
     @Override
     void onFounded(SortedMap<Integer, String> founders) throws IOException {
         int own = membership.numberOf(membership.self());
@@ -366,7 +369,7 @@ final class RaftReplication extends ReplicatedMember {
         if (isUnheard(message)) return;
         switch (message) {
             case Election(var about) -> {
-                // It may know that it counts, and this member not yet: its answer says so.
+                // This member may not know of the sender's admission yet; a handshake will report it.
                 if (!admission.isTrusted(from)) ungreeted(from);
                 boolean counts = admission.isTrusted(from) && rollback.isCompared(from);
                 raft.decide(new Event.Received(raft.number(from), counts, about));

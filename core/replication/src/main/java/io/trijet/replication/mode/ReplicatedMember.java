@@ -125,37 +125,37 @@ abstract class ReplicatedMember
         heartbeat = new LaneHeartbeat(parts, detector, this::isEnded, this::tick);
     }
 
-    // ---- What each mode decides
+    // ---- Hooks for the modes
 
-    /// The log is open, and messages from other members are received from now on.
+    /// Called once the log is open and messages from other members can be received.
     abstract void onStart() throws IOException;
 
-    /// With every heartbeat, before the role's.
+    /// Called with every heartbeat, before the role's `tick`.
     abstract void onTick(long nowNanos) throws IOException;
 
-    /// Another member, which is remembered with it, says how it stands.
+    /// Handles another member's handshake, after it has been recorded.
     abstract void onHello(NodeId from, Hello hello) throws IOException;
 
-    /// A message of elections, of promotions, or of replication in a term.
+    /// Handles an election, promotion or replication message.
     abstract void onMessage(NodeId from, MemberMessage message) throws IOException;
 
-    /// This directory was found to be an older copy of itself: it has forgotten the promises made since the copy
-    /// was taken.
+    /// Called when this data directory is found to be rolled back, so that it has lost its later votes and
+    /// acknowledged records.
     void onOlderCopy() throws IOException {}
 
-    /// Another member says who votes.
+    /// Handles the committed voting configuration that another member has reported.
     void onVotersReported(LoggedConfiguration reported) throws IOException {}
 
-    /// A message about forced recovery.
+    /// Handles a message about forced recovery.
     void onRecovery(NodeId from, MemberMessage.Recovery message) throws IOException {}
 
-    /// The connection to this member broke.
+    /// Called when the connection to `member` is lost.
     void onLost(NodeId member) throws IOException {}
 
-    /// This member was asked how it stands: its answer will carry the nonce.
+    /// Called after a handshake request was sent. The response will carry `nonce`.
     void onGreeted(long nonce) {}
 
-    /// The local written or on-disk position advanced. Called before the role is notified.
+    /// Called when the local on-disk position has advanced, before the role is notified.
     void onProgress() throws IOException {}
 
     @Override
@@ -194,12 +194,12 @@ abstract class ReplicatedMember
         return drain.isPresent();
     }
 
-    /// False while its disk or its lane lags.
+    /// Returns false while this member's disk is stalled or its lane is lagging.
     boolean keepsUp() {
         return local.trouble().isEmpty() && !heartbeat.isLagging();
     }
 
-    // ---- In time
+    // ---- Periodic work
 
     private void tick(long now) {
         attempt(() -> {
@@ -223,8 +223,8 @@ abstract class ReplicatedMember
         }
     }
 
-    /// Damage below what is durable is repaired, and what stumbled over it is tried again; anything else ends
-    /// the member.
+    /// Handles an I/O error. A corrupt record below the persisted end is repaired, and the failed work is retried
+    /// later; any other error stops the member.
     private void stumble(IOException why) {
         if (why instanceof CorruptRecordException damage) {
             logger.error("broker={} damaged=\"{}\"", shard, damage.getMessage());
@@ -234,7 +234,7 @@ abstract class ReplicatedMember
         }
     }
 
-    // ---- What the others say
+    // ---- Messages from other members
 
     @Override
     public void received(NodeId from, MemberMessage message) {
@@ -260,7 +260,7 @@ abstract class ReplicatedMember
         });
     }
 
-    /// A message of an older term: its sender should know better, once per heartbeat.
+    /// Handles a message with a stale term by sending its sender a handshake, at most once per heartbeat.
     void stale(NodeId from) {
         meter.add(ReplicationMetric.STALE_TERM, 1);
         ungreeted(from);
@@ -309,13 +309,13 @@ abstract class ReplicatedMember
         attempt(() -> onFounded(founders));
     }
 
-    /// Only where members are elected.
+    /// Sets the initial voters of a shard that was added later. Only mode `raft` supports this.
     void onFounded(SortedMap<Integer, String> founders) throws IOException {
         throw new IllegalStateException(
                 "mode " + mode + " cannot add broker names after the cluster is created: " + founders);
     }
 
-    // ---- What the roles ask
+    // ---- Calls from the roles
 
     @Override
     public long greet(NodeId to) {
@@ -360,7 +360,7 @@ abstract class ReplicatedMember
     @Override
     public void olderCopy() throws IOException {
         onOlderCopy();
-        // They learn the new directory id, which does not count.
+        // Advertise the new directory id, which does not count toward a quorum yet.
         for (var member : membership.others()) greet(member);
         leadershipChanged();
     }
@@ -375,7 +375,7 @@ abstract class ReplicatedMember
         local.fail(why);
     }
 
-    // ---- What the broker asks
+    // ---- Calls from the broker
 
     @Override
     public void onAppended() {
@@ -412,7 +412,7 @@ abstract class ReplicatedMember
         for (var other : membership.others()) {
             int version = channel.versionOf(other);
             boolean isHeard = version > 0 && detector.health(other).state() == MemberHealth.State.ALIVE;
-            // One that was removed may never come again.
+            // Skip an unreachable non-voter: a removed member may never return.
             if (!isHeard && !votingMembers().now().contains(other)) continue;
             if (!isHeard) lacking.add(other + " is not connected");
             else if (version < level)
@@ -462,12 +462,13 @@ abstract class ReplicatedMember
                 .view(role(), leadership(), roleName, handshakes.heard(), trouble(), votingMembers());
     }
 
-    /// The members whose votes and replicas count.
+    /// Returns the members whose votes and replicas count.
     ReplicationView.VotersView votingMembers() {
         return new ReplicationView.VotersView(Set.copyOf(membership.members()), Set.of());
     }
 
-    /// Why this member does not count, or acknowledges nothing although it leads; empty when all is well.
+    /// Returns why this member does not count toward a quorum, or acknowledges nothing although it is the leader;
+    /// an empty string if it is healthy.
     String trouble() {
         if (!local.trouble().isEmpty()) return local.trouble();
         if (local.log().damage().isPresent())
@@ -483,7 +484,7 @@ abstract class ReplicatedMember
         rollback.close();
     }
 
-    /// The role of the moment does what a pass's end is for.
+    /// Forwards the log's write and fsync notifications to the current role.
     private final class RolePass implements ReplicatedLog.Pass {
         @Override
         public void written() throws IOException {

@@ -19,8 +19,8 @@ import java.util.List;
 public final class ReplicationFactory {
     private ReplicationFactory() {}
 
-    /// Reads what the member must not forget, and notes that another run begins. Nothing is sent before `start`,
-    /// which the shard's lane calls.
+    /// Loads the member's hard state, records a new process run, and returns the replication for `mode`. Nothing is
+    /// sent before `start`, which the shard's lane calls.
     public static Replication open(ReplicationMode mode, ReplicationParts parts) throws IOException {
         int members = parts.membership().members().size();
         check(mode, members);
@@ -32,29 +32,30 @@ public final class ReplicationFactory {
         };
     }
 
-    /// The id of a member's data directory, which differs from `formatted` once the directory was found to be an
-    /// older copy. `memory` as in `Parts`.
+    /// Returns the current id of a member's data directory, which differs from `formatted` after a rollback was
+    /// detected. `memory` is the directory of the hard state.
     public static String directoryId(Disk memory, String formatted) throws IOException {
         return RunHistory.directoryIdIn(memory).orElse(formatted);
     }
 
-    /// Lets a stopped member count again at its next start, although its directory is an older copy and may have
-    /// lost data that it acknowledged. `memory` as in `Parts`. False if it has never run in this version.
+    /// Lets a stopped member count again at its next start, although its directory was rolled back and may have
+    /// lost acknowledged data. `memory` is the directory of the hard state. Returns false if the member has never
+    /// run in this version.
     public static boolean acceptLoss(Disk memory) throws IOException {
         var store = new HardStateStore(memory, false);
         store.forks().add(new Fork(Fork.Cause.ROLLBACK, store.remembered().term() + 1, 0));
         return RunHistory.acceptLoss(memory);
     }
 
-    /// For a member that never ran and is given another cluster's log, which ends at `end` in `term`. `members` are
-    /// those of its own cluster, by number; `memory` as in `Parts`. Durable on return.
+    /// Initializes the hard state, in `memory`, of a new member that is given another cluster's log, which ends at
+    /// `end` in `term`. `members` are the nodes of its own cluster, ordered by number. Durable on return.
     public static void beginAt(Disk memory, List<NodeId> members, long term, long end) throws IOException {
         HardStateStore.beginAt(memory, term);
         ConfigurationHistory.beginAt(memory, members, term, end);
         ForkStore.write(memory, new Fork(Fork.Cause.RESTORE, term + 1, end));
     }
 
-    /// For a member that never ran, of an empty cluster that replaces a lost one. Durable on return.
+    /// Records, for a new member, that its empty cluster replaces a lost one. Durable on return.
     public static void beginRebuilt(Disk memory) throws IOException {
         ForkStore.write(memory, new Fork(Fork.Cause.REBUILD, 1, 0));
     }

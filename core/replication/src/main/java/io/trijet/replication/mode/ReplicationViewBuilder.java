@@ -33,8 +33,8 @@ record ReplicationViewBuilder(
         RecoveryStatus recovery) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// `roleName` is what people call this member's part, `trouble` why it does not count or acknowledges
-    /// nothing.
+    /// Builds the view. `roleName` is the display name of this member's role; `trouble` explains why it does not
+    /// count or acknowledges nothing.
     ReplicationView view(
             ReplicaRole role,
             Leadership leadership,

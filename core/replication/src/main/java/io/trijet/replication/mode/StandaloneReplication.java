@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/// Replication in `single`: one member, which is the leader. A record is safe once it is on that member's disk.
+/// Replication in `single`: one member, which is the leader. A record is committed once it is on that member's disk.
 ///
 /// Owned by the shard's lane. It still opens a new term at each start, so that the log shows which run wrote each
 /// record.

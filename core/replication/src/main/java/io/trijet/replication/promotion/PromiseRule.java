@@ -7,8 +7,9 @@ import io.trijet.replication.wire.MemberMessage;
 public final class PromiseRule {
     private PromiseRule() {}
 
-    /// `known` is the highest term known here. A leader that restarted by itself gets the promise only from
-    /// those who know no higher term than it did (`from`); an operator's word is enough for any higher one.
+    /// Returns true if the requested term should be promised. `known` is the highest term known locally. A
+    /// restarted leader gets the promise only from members that know no higher term than it did (`from`); an
+    /// operator's promotion gets it for any higher term.
     public static boolean grants(long known, MemberMessage.OpenTerm ask) {
         boolean isRepeated = ask.term() == known;
         if (isRepeated) return true;

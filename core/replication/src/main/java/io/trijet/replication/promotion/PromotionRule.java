@@ -17,16 +17,16 @@ public final class PromotionRule {
 
     /// Reason for a promotion.
     public enum Cause {
-        /// A leader that restarted: nobody has asked for it, so everybody must agree.
+        /// The leader has restarted. No operator requested the promotion, so all members must agree.
         RESTART,
         OPERATOR,
         OPERATOR_ACCEPTING_LOSS
     }
 
-    /// Facts that decide a promotion. `missing` are the members that did not answer, or do not confirm,
-    /// in configured order. `isLeaderHere`: the opener of the highest known term is this member or has answered.
-    /// `isOver`: nobody is waited for any more, because everybody has answered or is DOWN, or the time is up.
-    /// `others` counts all members but this one.
+    /// The inputs of a promotion decision. `missing` are the members that did not respond or may have lost data, in
+    /// configured order. `isLeaderHere` is true if the leader of the highest known term is this member or has
+    /// responded. `isOver` is true once every member has responded or is DOWN, or the timeout has expired. `others`
+    /// is the number of other members.
     public record Facts(
             ReplicationMode mode, Cause cause, int others, List<NodeId> missing, boolean isLeaderHere, boolean isOver) {
         public Facts {
@@ -41,7 +41,8 @@ public final class PromotionRule {
     public sealed interface Decision {
         record Wait() implements Decision {}
 
-        /// `mayLose`: acknowledged messages may be gone. `isLossAccepted`: and an operator said so.
+        /// The promotion may proceed. `mayLose` is true if acknowledged messages may be lost, and `isLossAccepted`
+        /// if an operator has accepted that.
         record Go(boolean mayLose, boolean isLossAccepted) implements Decision {}
 
         record Reject(String why) implements Decision {}

@@ -55,18 +55,18 @@ public final class TermTakeover implements ReplicaRole {
     private Phase phase;
     private int rounds;
 
-    /// Member for which a term is taken over: it leads if that succeeds, and follows otherwise.
+    /// The member that is being promoted. It becomes the leader on success, and a follower otherwise.
     public interface Opener extends ReplicaContext {
-        /// This member opens `term` and leads.
+        /// Opens `term` and becomes its leader.
         void lead(long term, boolean isLossAccepted) throws IOException;
 
-        /// This member abandons the attempt and waits for another member to open a term.
+        /// Abandons the attempt, and waits for another member to open a term.
         void follow() throws IOException;
     }
 
     private sealed interface Phase {}
 
-    /// An answer counts if it answers this nonce or a later one.
+    /// Waiting for the responses to handshakes with this nonce or a later one.
     private record Surveying(long nonce, long deadlineNanos) implements Phase {}
 
     private record Asking(OpenTerm ask, long deadlineNanos, SequencedMap<NodeId, TermAnswer> answers)
@@ -75,10 +75,10 @@ public final class TermTakeover implements ReplicaRole {
     private record Fetching(Donate request, LogPoint goal, AppendReceiver receiver, Decision.Go go, Moved moved)
             implements Phase {}
 
-    /// This member is the leader, or has learned why it cannot be.
+    /// The promotion has succeeded or was rejected.
     private record Done() implements Phase {}
 
-    /// Last growth of the tail: its new end, and the time.
+    /// The last progress in fetching the tail: the log's new end, and when it was reached.
     private static final class Moved {
         long end;
         long nanos;
@@ -126,7 +126,8 @@ public final class TermTakeover implements ReplicaRole {
         judgeSurvey();
     }
 
-    /// A higher term is known (and saved). True if this goes on above it.
+    /// Called after the higher term `known` was received and saved. Returns true if the promotion continues with a
+    /// term above it.
     public boolean outbid(long known) throws IOException {
         if (cause == Cause.RESTART) return false;
         if (!(phase instanceof Surveying)) ask(known);
@@ -177,7 +178,7 @@ public final class TermTakeover implements ReplicaRole {
             return;
         }
         long term = TermNumbers.next(from, membership.numberOf(membership.self()));
-        // Before anyone is asked: this member, too, acknowledges nothing older from here on.
+        // Save the term before requesting promises, so that this member also stops acknowledging older terms.
         parts.store().save(parts.store().remembered().withTerm(term));
         var ask = new OpenTerm(term, cause != Cause.RESTART, from);
         enter(new Asking(ask, deadline(), new TreeMap<>()));
@@ -293,7 +294,8 @@ public final class TermTakeover implements ReplicaRole {
         outcome.accept(new PromoteOutcome.Promoted(term, lost, lost));
     }
 
-    /// False also if the member that wrote the log's last term responds with a new disk.
+    /// Returns true if the leader of the log's last term is this member or has responded; false if it responded
+    /// with a new disk.
     private boolean isLastWriterHere() {
         long last = parts.local().log().lastPoint().term();
         return parts.store().remembered().opened() >= last
@@ -349,7 +351,7 @@ public final class TermTakeover implements ReplicaRole {
     public void tick(long nowNanos) throws IOException {
         switch (phase) {
             case Surveying _ -> {
-                // Also those that did not confirm: what they had lost may be repaired by now.
+                // Also query members that reported lost data, which may be repaired by now.
                 for (var member : membership.others()) {
                     var hello = answered.get(member);
                     if (hello == null || !hello.state().confirms()) context.greet(member);

@@ -32,11 +32,11 @@ import org.slf4j.LoggerFactory;
 /// one member after another, and retains what each has sent until the damaged file has been rewritten.
 public final class KeptFetch {
     private static final Logger logger = LoggerFactory.getLogger(KeptFetch.class);
-    /// How often the heartbeat passes until another member is asked, because one has not answered.
+    /// The request timeout, in heartbeats, after which the next member is tried.
     private static final int PATIENCE_HEARTBEATS = 100;
-    /// How often it passes before the next is asked, because one does not have everything yet.
+    /// The delay, in heartbeats, before the next member is tried if one does not have all files yet.
     private static final int PAUSE_HEARTBEATS = 10;
-    /// How often it passes, at least, before a damaged file is asked for again that nobody had.
+    /// The minimum backoff, in heartbeats, before a corrupt file that no member could provide is requested again.
     private static final int REST_HEARTBEATS = 20;
     /// The number of heartbeats after which fetched copies are deleted if no file could be rewritten from them, for
     /// example on a full disk.
@@ -50,42 +50,43 @@ public final class KeptFetch {
     private final KeptExchange kept;
     private final Supplier<Leadership> leadership;
     private final RepairBackoff backoff;
-    /// Null while nothing is wanted.
+    /// The fetch in progress; null if there is none.
     private @Nullable Wanted wanted;
 
     /// Why files are fetched.
     private enum Goal {
-        /// This replica is new, and takes all of them.
+        /// This replica is new, and fetches all files.
         ALL,
-        /// The log has lost a record that must be kept: the files up to the one that has it are taken.
+        /// The log has lost a record that must be kept: the files up to the one that contains it are fetched.
         RECORD,
         /// A file is damaged: the files that overlap it are fetched as copies to repair it from.
         FILE
     }
 
-    /// Kept messages of the records in `range` that are to be fetched.
+    /// The state of a fetch of the kept messages in `range`.
     private static final class Wanted {
         final Goal goal;
         final Damaged range;
-        /// How many members were asked; the next one is asked next.
+        /// The number of members already tried, which selects the member to query.
         int turn;
         NodeId asked = NOBODY;
         long link;
         long askedNanos;
         long patienceNanos;
-        /// A file is being made durable.
+        /// Whether received data is being written to disk.
         boolean isBusy;
-        /// Files that came damaged.
+        /// The number of files that arrived corrupt.
         int rejected;
         boolean isFullReported;
-        /// In a repair: how far the files reach that came from the member that is asked.
+        /// The end position of the files that a repair has received from the current member.
         long takenTo;
-        /// That member could not confirm the last kept record, and is asked with the log's first one.
+        /// Whether requests identify the log by its first record, because the current member could not verify the
+        /// last kept record.
         boolean isProvenByLog;
-        /// Its copies have arrived, and the damaged file is being rewritten.
+        /// Whether the copies have arrived, and the corrupt file is being rewritten.
         boolean isRewriting;
         boolean hasTransferred;
-        /// For `ALL`: the files here may belong to a lost history from this position on.
+        /// The position from which the local files may belong to a diverged history. Used only for `ALL`.
         long provenTo = Long.MAX_VALUE;
 
         Wanted(Goal goal, Damaged range) {
@@ -117,7 +118,7 @@ public final class KeptFetch {
         backoff = new RepairBackoff(heartbeats(REST_HEARTBEATS));
     }
 
-    /// With every heartbeat.
+    /// Starts, retries or ends a fetch. Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
         var next = next(nowNanos);
         var now = wanted;
@@ -135,7 +136,8 @@ public final class KeptFetch {
         return now.isRewriting ? kept.needsCopies(now.range) : !context.isReachable(now.asked);
     }
 
-    /// A lost record comes before damaged files: the log is not deleted without it.
+    /// Returns the most urgent fetch, or null. A lost record takes priority over corrupt files, because it blocks
+    /// the deletion of the log.
     private @Nullable Wanted next(long nowNanos) {
         if (kept.isIncomplete()) return all();
         if (!parts.local().state().isHere()) return null;
@@ -152,8 +154,9 @@ public final class KeptFetch {
                 .orElse(null);
     }
 
-    /// The last kept record proves the history only up to itself. If a failover can have lost data, the rest of its
-    /// file's range may lie past a divergence, so that range is fetched too.
+    /// Creates the fetch of all kept messages. The last kept record proves a common history only up to itself. If a
+    /// failover can have lost data, the rest of its file's range may lie past a divergence, so that range is
+    /// fetched too.
     private Wanted all() {
         var all = new Wanted(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
         boolean mayHaveDiverged = parts.channel().identity().mode() == ReplicationMode.ASYNC
@@ -173,7 +176,8 @@ public final class KeptFetch {
         return count * parts.config().pace().heartbeat().toNanos();
     }
 
-    /// The member that was asked has nothing more to give.
+    /// Finishes with the current member: rewrites the corrupt file if new copies have arrived, and otherwise tries
+    /// the next member.
     private void turn(Wanted now, long nowNanos) throws IOException {
         kept.forget();
         if (now.hasNewCopies()) {
@@ -207,7 +211,7 @@ public final class KeptFetch {
         now.patienceNanos = heartbeats(PATIENCE_HEARTBEATS);
         now.link = context.nextLink();
         if (!now.isRepair() && isLedByOlderVersion()) {
-            // No topic is kept longer there yet.
+            // The leader's version has no per-topic retention, so there is nothing to fetch.
             kept.complete();
             return;
         }
@@ -223,7 +227,7 @@ public final class KeptFetch {
             return;
         }
         if (now.isRepair()) rest(now, nowNanos);
-        // Nobody has said hello yet.
+        // No member has completed a handshake yet, so retry at the next heartbeat.
         else now.patienceNanos = 0;
     }
 
@@ -233,15 +237,17 @@ public final class KeptFetch {
         return version > 0 && version < MemberCodec.WITH_KEPT;
     }
 
-    /// Once a new replica's files reach its log, it asks only for the confirmation that they are complete. Later
-    /// records are in that log, and under load their files can appear faster than they are fetched.
+    /// Returns the point to request files from. Once a new replica's files reach its log, it requests only the
+    /// confirmation that they are complete. Later records are in that log, and under load their files can appear
+    /// faster than they are fetched.
     private KeptPoint requestedPoint(Wanted now) {
         var point = point(now);
         boolean needsFiles = now.isRepair() || point.end() < now.range.to();
         return needsFiles ? point : new KeptPoint(Long.MAX_VALUE, point.record(), point.crc());
     }
 
-    /// Repairs begin where the damage does. The last record proves in any case that both logs are the same.
+    /// Returns the point at which the fetch continues; a repair starts at the corrupt range. The point includes a
+    /// record's checksum, which proves that both members have the same log.
     private KeptPoint point(Wanted now) {
         var here = kept.point();
         if (!now.isRepair()) return new KeptPoint(Math.min(here.end(), now.provenTo), here.record(), here.crc());
@@ -250,7 +256,7 @@ public final class KeptFetch {
         return byLog.orElse(new KeptPoint(now.takenTo, here.record(), here.crc()));
     }
 
-    /// A piece came, or the word that there is none.
+    /// Handles a fetch response, which carries a chunk of a file or reports that there is none.
     public void received(Kept answer) throws IOException {
         var now = wanted;
         if (now == null || now.isBusy || now.link != answer.link()) {
@@ -271,7 +277,8 @@ public final class KeptFetch {
         }
     }
 
-    /// The member's own copy of the record that proves the same log may be damaged.
+    /// Handles an empty response to a repair request. Retries once with a different record as proof of a common
+    /// log, because the member's copy of the first may be corrupt; then tries the next member.
     private void gaveNothing(Wanted now, long nowNanos) throws IOException {
         if (now.isProvenByLog) {
             turn(now, nowNanos);
@@ -281,8 +288,9 @@ public final class KeptFetch {
         }
     }
 
-    /// One whose own log begins before does not have everything yet, or is a new replica itself. And the log here may
-    /// have begun anew since it was asked, further on.
+    /// Completes the fetch if the member's files, which end at `end`, reach the start of the local log; otherwise
+    /// retries later. They may fall short if the member's log starts earlier, if it is a new replica itself, or if
+    /// the local log was reset to a later position since the request.
     private void whole(Wanted now, long end, long nowNanos) throws IOException {
         if (end >= parts.local().log().startPosition()) {
             logger.info("broker={} kept messages fetched up to={}", parts.shard(), end);
@@ -362,7 +370,7 @@ public final class KeptFetch {
         }
     }
 
-    /// At the pace at which replicas get the log.
+    /// Schedules the next request, throttled to the catch-up rate of replicas.
     private void askSoon(Wanted now, long bytes, long nowNanos) {
         long perSecond = parts.config().shipping().copyBytesPerSecond();
         long nextNanos = perSecond == 0 ? nowNanos : nowNanos + bytes * 1_000_000 / perSecond * 1_000;
@@ -378,11 +386,12 @@ public final class KeptFetch {
         });
     }
 
-    /// Another member lacks what is kept here, unless this one is on the way to it itself.
-    /// `isSource`: that member gets its log from this one, which is therefore the most recent.
+    /// Serves another member's request for kept messages, or responds with none while the local state is
+    /// incomplete. `isSource` is true if that member replicates from this one, whose log is therefore the most
+    /// recent.
     public void asked(NodeId from, FetchKept ask, boolean isSource) throws IOException {
         int max = parts.config().shipping().chunkBytes();
-        // A deposed leader would take the records beyond its log for a lost history.
+        // A deposed leader would mistake records beyond its own log for a diverged history.
         boolean isCurrent = isSource && ask.term() <= parts.store().remembered().term();
         KeptFetchResponse answer;
         if (!parts.local().state().isHere()) answer = new KeptFetchResponse.Whole(0);

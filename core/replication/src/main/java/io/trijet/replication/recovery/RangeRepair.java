@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class RangeRepair {
     private static final Logger logger = LoggerFactory.getLogger(RangeRepair.class);
     private static final int ASKS_PER_MEMBER = 3;
-    /// How often the heartbeat passes before a range that nobody has is asked for again, or is repaired anew.
+    /// The backoff, in heartbeats, before a range that no member could provide is requested again, or a repair is
+    /// repeated.
     private static final int REST_HEARTBEATS = 20;
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
 
@@ -71,7 +72,7 @@ public final class RangeRepair {
         this.context = context;
     }
 
-    /// A corrupt range that no other member has, all of which can be reached.
+    /// Returns a corrupt range that no other member could provide although all were reachable, if there is one.
     public Optional<CorruptRange> missing() {
         return Optional.ofNullable(missing).filter(parts.local().log().corruptRanges()::contains);
     }
@@ -80,7 +81,7 @@ public final class RangeRepair {
         return membership.others().stream().allMatch(context::isReachable);
     }
 
-    /// With every heartbeat.
+    /// Starts or retries a repair. Called with every heartbeat.
     public void tick(long nowNanos) throws IOException {
         var corruptRanges = parts.local().log().corruptRanges();
         var busy = fetching;
@@ -138,7 +139,7 @@ public final class RangeRepair {
         else ask(wanted, nowNanos);
     }
 
-    /// The next one at once; after the last a rest, and from the first again.
+    /// Tries the next member immediately. After the last member, backs off and starts again with the first.
     private void nextMember(CorruptRange corruptRange, long nowNanos) throws IOException {
         fetching = null;
         turn++;
@@ -161,12 +162,13 @@ public final class RangeRepair {
                 corruptRange,
                 "no reachable member has it: start the other members."
                         + " Delete nothing on this node: it may hold the only replica");
-        // Until the next time: where their logs begin by now.
+        // Refresh the start positions of the other logs for the next attempt.
         membership.others().forEach(context::greet);
     }
 
-    /// This member cannot follow the leader's retention by itself: the record that says so comes after the
-    /// damage. What the leader still keeps of the range is found damaged again, and fetched.
+    /// Abandons a repair by deleting the log below `kept`, as retention did on the leader. This member cannot apply
+    /// the retention record itself, because it lies after the corruption. Any remainder of the range is detected
+    /// again, and fetched.
     private void giveUp(CorruptRange corruptRange, LogPoint kept) throws IOException {
         if (!parts.local().state().giveUpBelow(kept)) return;
         logger.warn(
@@ -193,7 +195,7 @@ public final class RangeRepair {
                 why);
     }
 
-    /// A piece came, or the word that there is none.
+    /// Handles a fetch response, which carries a chunk of the range or is empty if the member lacks it.
     public void received(NodeId from, Range range) throws IOException {
         var wanted = fetching;
         boolean isWanted = wanted != null
@@ -239,7 +241,7 @@ public final class RangeRepair {
         nextMember(whole.corruptRange, nowNanos);
     }
 
-    /// Another member has lost this range.
+    /// Serves another member's request for a range that is corrupt in its log.
     public void asked(NodeId from, FetchRange ask) {
         long term = parts.store().remembered().term();
         try (var view = piece(ask)) {
@@ -254,7 +256,7 @@ public final class RangeRepair {
                 && ask.until().position() <= log.persistedEnd()
                 && bytes <= CorruptRange.MAX_BYTES
                 && ask.offset() < bytes;
-        // Every record is looked at with the first piece; who asks checks them all again.
+        // Verify the whole range for the first chunk only; the requester verifies all records again.
         if (!isPossible || (ask.offset() == 0 && !holds(ask))) return new Piece(NOTHING, () -> {});
         long position = ask.from().position() + ask.offset();
         long max = Math.min(parts.config().shipping().chunkBytes(), bytes - ask.offset());
@@ -263,7 +265,7 @@ public final class RangeRepair {
         return new Piece(view.bytes(), view::close);
     }
 
-    /// Bytes of the log for as long as they are sent.
+    /// Log bytes that stay valid until they have been sent.
     private record Piece(MemorySegment bytes, Runnable whenSent) implements AutoCloseable {
         @Override
         public void close() {
@@ -271,7 +273,7 @@ public final class RangeRepair {
         }
     }
 
-    /// These very records are here, and sound.
+    /// Returns true if the local log contains exactly the requested records, intact.
     private boolean holds(FetchRange ask) {
         var log = parts.local().log();
         long next = ask.from().position();
@@ -290,7 +292,7 @@ public final class RangeRepair {
                 }
             }
         } catch (CorruptRecordException e) {
-            // Damaged here too, or another log.
+            // The range is corrupt here too, or the logs differ.
             return false;
         }
         return next == ask.until().position() && chain == ask.until().chain();

@@ -28,7 +28,7 @@ final class RepairBackoff {
         return pause == null || nowNanos - pause.untilNanos >= 0;
     }
 
-    /// All members were asked. True if that has failed for the first time.
+    /// Starts the backoff after no member could provide `range`. Returns true for the range's first failure.
     boolean failed(Damaged range, boolean hasTransferred, long nowNanos) {
         var last = pauses.get(range);
         int factor = last == null ? 1 : Math.min(MAX_FACTOR, last.factor * (hasTransferred ? 2 : 1));

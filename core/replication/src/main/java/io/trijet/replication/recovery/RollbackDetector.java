@@ -47,7 +47,7 @@ public final class RollbackDetector {
 
     /// Notified that this directory has lost state and now has a new directory id.
     public interface Found {
-        /// True if nothing this member may have promised is forgotten: its promises count.
+        /// Returns true if this member has lost no vote or acknowledged record, so that it counts toward a quorum.
         boolean remembersAll();
 
         void olderCopy() throws IOException;
@@ -66,8 +66,8 @@ public final class RollbackDetector {
         reportedNanos = parts.clock().nanos();
     }
 
-    /// What this member promised to `other` cannot have been forgotten: it was compared in this run, as far as
-    /// `other` speaks of it at all.
+    /// Returns true if this directory has been checked against `other`'s record of it since the process started, so
+    /// that no promise to `other` was lost unnoticed. Also true if `other` does not support directory reports.
     public boolean isCompared(NodeId other) {
         return compared.contains(other) || !speaksOfIt(other);
     }
@@ -76,7 +76,7 @@ public final class RollbackDetector {
         return parts.channel().versionOf(other) >= MemberCodec.WITH_REPORTS;
     }
 
-    /// Why this member does not count; empty if its directory was never found to be an older copy.
+    /// Returns the explanation of a detected rollback for operators; empty if none was ever detected.
     public Optional<String> why() {
         if (!runs.isRenamed()) return Optional.empty();
         return Optional.of("this data directory lacks data that it once acknowledged, as if restored from"
@@ -84,7 +84,7 @@ public final class RollbackDetector {
                 + " If the other nodes are permanently lost, stop this node and see 'trijet log accept --help'");
     }
 
-    /// A member sent a hello: it receives the state remembered for it before any other processing.
+    /// Sends a member the stored state of its directory, before its handshake is processed further.
     public void greeted(NodeId from) {
         if (speaksOfIt(from)) report(from);
     }
@@ -101,7 +101,7 @@ public final class RollbackDetector {
 
     /// Reports this directory's state to the other members, as often as the safe end is persisted.
     public void tick(long nowNanos, Leadership leadership) throws IOException {
-        // In `sync` nothing is safe before the leader has it on its own disk.
+        // In `sync` nothing is committed before the leader has it on its own disk.
         if (mode == ReplicationMode.SYNC
                 && leadership instanceof Leadership.Following(long _, var leader)
                 && leader.isPresent()) known.reached(leader.get(), parts.local().safeEnd());
@@ -118,7 +118,7 @@ public final class RollbackDetector {
     }
 
     private DirectoryState ownState() {
-        // A follower may know more to be safe than it has on its own disk.
+        // A follower's safe end may be ahead of its own persisted end.
         long position = Math.min(parts.local().vouchedEnd(), parts.local().log().persistedEnd());
         return new DirectoryState(
                 runs.directoryId(),
@@ -149,22 +149,22 @@ public final class RollbackDetector {
                 remembered.position(),
                 membership.self());
         boolean hasCounted = found.remembersAll();
-        // This comes first: under the new id, nothing that the others remember would reveal the rollback.
+        // Save this flag first: under the new id, nothing that the others have stored would reveal the rollback.
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.rename(Long.toHexString(randomness.nextLong()), hasCounted, randomness);
         parts.channel().runsOn(runs.directoryId());
         found.olderCopy();
     }
 
-    /// What this member promised is about to be given up: its directory counts for nothing until the others admit it
-    /// again, as a replaced disk does. Durable on return.
+    /// Assigns a new directory id before this member discards acknowledged data. Like a replaced disk, the
+    /// directory does not count until the others admit it again. Durable on return.
     public void beginAnew() throws IOException {
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.beginAnew(Long.toHexString(randomness.nextLong()), randomness);
         parts.channel().runsOn(runs.directoryId());
     }
 
-    /// The directory state that the member last reported, possibly before this process started.
+    /// Returns the directory state that the member last reported, possibly before this process started.
     public Optional<DirectoryState> lastKnown(NodeId member) {
         return known.of(member);
     }
@@ -176,7 +176,8 @@ public final class RollbackDetector {
         return runs.hasSeen(remembered.run(), remembered.runId()) && hasTerm && hasLog;
     }
 
-    /// What was safe is never cut here, and a log that lacks some of it has not just been damaged.
+    /// Returns true if only a rollback can explain missing committed records: this configuration never loses or
+    /// truncates them, and the log is not damaged.
     private boolean keepsLog() {
         boolean neverLoses = mode == ReplicationMode.RAFT
                 || (mode == ReplicationMode.SYNC && parts.store().remembered().lossy() == 0);
@@ -185,8 +186,8 @@ public final class RollbackDetector {
                 && parts.local().isWhole();
     }
 
-    /// What was promised in that term is over: a majority has gone on in a later one, together with this
-    /// directory.
+    /// Returns true if the promises of the reported term are obsolete, because this log has a committed record of a
+    /// later term.
     private boolean isOver(DirectoryState remembered) {
         long safeEnd = parts.local().safeEnd();
         return parts.local().log().terms().stream()

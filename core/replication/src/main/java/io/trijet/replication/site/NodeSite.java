@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /// Runs on the lane `node`; any thread may call it. A node's zone is the one in its configuration, or else its rack in
 /// the node list.
 public final class NodeSite implements Sites {
-    /// In the data directory: an operator has relaxed `ack-zones = 2` on this node.
+    /// The marker file in the data directory that exists while an operator has relaxed `ack-zones = 2` on this
+    /// node.
     private static final String RELAXED_FILE = "ONE-ZONE";
 
     private static final String RELAXED_WARNING = "ack-zones = 2 is relaxed on this node, so messages may be stored in"
@@ -41,7 +42,7 @@ public final class NodeSite implements Sites {
     private static final int HEARTBEATS_IN_A_ROUND = 5;
     private static final int FRESH_ROUNDS = 4;
 
-    /// What a node knows of itself and of the list of nodes. Both are asked again for each use.
+    /// The sources of this node's settings and of the racks in the node list. Both are queried on each use.
     public record Sources(
             NodeId self, Supplier<SiteSettings> settings, Function<NodeId, String> racks, Duration heartbeat) {}
 
@@ -97,7 +98,7 @@ public final class NodeSite implements Sites {
         environment.meter().set(ReplicationMetric.ZONES_RELAXED, isRelaxed() ? 1 : 0);
     }
 
-    /// The zone in the member's configuration; empty if it has none, or has not reported it.
+    /// Returns the zone in the member's configuration; empty if it has none, or has not reported it.
     public String configuredZoneOf(NodeId member) {
         return member.equals(sources.self) ? settings().zone() : reports.zoneOf(member);
     }
@@ -108,7 +109,7 @@ public final class NodeSite implements Sites {
         return configured.isEmpty() ? sources.racks.apply(member) : configured;
     }
 
-    /// True while `ack-zones = 2` is enforced on this node.
+    /// Returns true while `ack-zones = 2` is enforced on this node.
     public boolean needsTwoZones() {
         return settings().needsTwoZones() && !isRelaxed;
     }
@@ -146,7 +147,7 @@ public final class NodeSite implements Sites {
         });
     }
 
-    /// A member whose zone is not known is in none.
+    /// Returns the members of each zone if two zones are required, omitting members whose zone is unknown.
     @Override
     public List<Set<NodeId>> acknowledgingZones() {
         if (!needsTwoZones()) return List.of();
@@ -154,11 +155,12 @@ public final class NodeSite implements Sites {
         for (var member : detector.all().keySet())
             zones.computeIfAbsent(zoneOf(member), _ -> new TreeSet<>()).add(member);
         zones.remove("");
-        // Never none, which would switch the rule off: a node that was removed is no member.
+        // An empty list would disable the requirement. There may be no known zone if this node was removed.
         return zones.isEmpty() ? List.of(Set.of()) : List.copyOf(zones.values());
     }
 
-    /// Why a shard that these members keep takes no message now; empty if it does.
+    /// Returns why a shard must reject messages for lack of a second zone; empty if it can accept them. `keeps`
+    /// matches the members that hold its replicas.
     public Optional<String> rejection(Predicate<NodeId> keeps) {
         if (!needsTwoZones()) return Optional.empty();
         var own = settings().zone();
@@ -182,7 +184,7 @@ public final class NodeSite implements Sites {
         slowness.fsynced(nanos);
     }
 
-    /// What an operator should see to.
+    /// Returns the warnings that need an operator's attention.
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
         slowness.warning().ifPresent(warnings::add);

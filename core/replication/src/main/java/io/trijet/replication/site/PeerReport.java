@@ -26,7 +26,7 @@ record PeerReport(long sentNanos, long echoNanos, long heldNanos, Standing stand
     private static final int MAX_ZONE_BYTES = 60;
     private static final long LONGEST_NANOS = Duration.ofDays(1).toNanos();
 
-    /// The part that is the same for all receivers.
+    /// The sender's measurements and zone, which are the same for all receivers.
     record Standing(long diskNanos, long costNanos, boolean isExcused, String zone) {}
 
     MemorySegment encode() {
@@ -43,7 +43,7 @@ record PeerReport(long sentNanos, long echoNanos, long heldNanos, Standing stand
                 .array());
     }
 
-    /// Empty if the bytes are no report spoken here.
+    /// Decodes a report; empty if it is malformed or has an unsupported version.
     static Optional<PeerReport> decode(MemorySegment bytes) {
         if (bytes.byteSize() < FIXED_BYTES || bytes.byteSize() > FIXED_BYTES + MAX_ZONE_BYTES) return Optional.empty();
         var in = ByteBuffer.wrap(bytes.toArray(ValueLayout.JAVA_BYTE));
@@ -60,7 +60,7 @@ record PeerReport(long sentNanos, long echoNanos, long heldNanos, Standing stand
         return Optional.of(new PeerReport(sent, echo, held, standing, (flags & RELAXED) != 0));
     }
 
-    /// Sums and multiples of it cannot overflow.
+    /// Clamps a received duration, so that its sums and multiples cannot overflow.
     private static long duration(long nanos) {
         return Math.clamp(nanos, RecentDurations.UNKNOWN, LONGEST_NANOS);
     }

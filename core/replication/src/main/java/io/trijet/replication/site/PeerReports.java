@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// Owned by the lane `node`; `zoneOf` and `isRelaxed` may be called from any thread. A member of an earlier version
 /// does not listen on this channel: it gets a few reports after each connection, and no more unless it sends one.
 final class PeerReports implements Network.Receiver {
-    /// No shard can have this name.
+    /// The name of the network channel, which cannot collide with a shard's name.
     static final String CHANNEL = "peer reports";
 
     private static final int MAX_UNANSWERED = 10;
@@ -30,7 +30,8 @@ final class PeerReports implements Network.Receiver {
     private final Supplier<PeerReport.Standing> own;
     private final BooleanSupplier reportsRelaxed;
     private final Map<NodeId, Peer> connected = new TreeMap<>();
-    /// These outlive a connection: a zone is needed most when it is dark.
+    /// The zone of each member. Retained after a disconnect, like the maps below, because it matters most during a
+    /// zone outage.
     private final Map<NodeId, String> zones = new ConcurrentHashMap<>();
     private final Map<NodeId, Boolean> relaxed = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> shortestTrips = new HashMap<>();
@@ -42,7 +43,7 @@ final class PeerReports implements Network.Receiver {
         int unanswered;
     }
 
-    /// A member's last report, and the round trip to it: now, and the shortest that was ever seen.
+    /// A member's last report, with the current and the shortest observed round-trip time to it.
     record Received(NodeId member, PeerReport.Standing standing, long tripNanos, long shortestTripNanos) {}
 
     PeerReports(Environment environment, Supplier<PeerReport.Standing> own, BooleanSupplier reportsRelaxed) {
@@ -51,7 +52,7 @@ final class PeerReports implements Network.Receiver {
         this.own = own;
     }
 
-    /// Empty if the member has not reported one.
+    /// Returns the member's zone; an empty string if it has not reported one.
     String zoneOf(NodeId member) {
         return zones.getOrDefault(member, "");
     }
@@ -60,7 +61,7 @@ final class PeerReports implements Network.Receiver {
         return relaxed.getOrDefault(member, false);
     }
 
-    /// Of the members that have reported since then.
+    /// Returns the last report of each connected member that has reported since `nanos`.
     List<Received> heardSince(long nanos) {
         var heard = new ArrayList<Received>();
         connected.forEach((member, peer) -> {
@@ -108,7 +109,7 @@ final class PeerReports implements Network.Receiver {
         shortestTrips.merge(from, trip, Math::min);
     }
 
-    /// It may be another process than before, and of another version.
+    /// Resets the member's state and sends it a report, since it may have restarted with another version.
     @Override
     public void connected(NodeId member) {
         var peer = new Peer();

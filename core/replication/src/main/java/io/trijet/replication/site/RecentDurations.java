@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /// The last few measurements of a duration. Their median ignores a single pause. Not thread-safe.
 final class RecentDurations {
-    /// Of a duration that was not measured.
+    /// The value of a duration that was not measured.
     static final long UNKNOWN = -1;
 
     private static final int KEPT = 5;

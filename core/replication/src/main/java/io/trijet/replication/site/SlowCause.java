@@ -15,7 +15,7 @@ enum SlowCause {
         this.text = text;
     }
 
-    /// The value of the metric.
+    /// Returns the value of the `NODE_SLOW` metric for this cause.
     int number() {
         return number;
     }

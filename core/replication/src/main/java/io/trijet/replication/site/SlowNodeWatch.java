@@ -43,7 +43,7 @@ final class SlowNodeWatch {
         fsyncedCount.incrementAndGet();
     }
 
-    /// A timer of the lane ran so late.
+    /// Records that a timer of the lane fired `nanos` late.
     void lagged(long nanos) {
         longestLagNanos = Math.max(longestLagNanos, nanos);
     }
@@ -56,7 +56,7 @@ final class SlowNodeWatch {
         return new PeerReport.Standing(disk.median(), costNanos, verdict.state() != SlowVerdict.State.FIT, zone);
     }
 
-    /// Ends a round of measurements.
+    /// Ends a round of measurements, and decides whether this node is slow.
     void judge(List<PeerReports.Received> heard, SiteSettings settings) {
         sample();
         int members = detector.all().size();
@@ -89,7 +89,8 @@ final class SlowNodeWatch {
         else if (idleRounds == IDLE_ROUNDS) disk.clear();
     }
 
-    /// The usual distance between two zones is no slowness.
+    /// Converts a report for `SlowRule`. Subtracts the baseline round-trip time to another zone, which does not
+    /// indicate slowness.
     private static SlowRule.Peer peer(PeerReports.Received heard, String ownZone) {
         var reported = heard.standing();
         boolean isFar = !ownZone.isEmpty()

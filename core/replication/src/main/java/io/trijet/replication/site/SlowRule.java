@@ -10,19 +10,23 @@ import java.util.stream.LongStream;
 /// A node's *cost* is the time that a commit would take if it were the leader. It is compared with the cost that a
 /// majority stays within, so at most a minority is slow, and if all nodes are equally slow none is flagged.
 final class SlowRule {
-    /// A node is slow from this factor and this difference on, and fast again below half of either.
+    /// The ratio to the usual commit time from which a node is slow, if the difference also reaches
+    /// `MIN_EXCESS_NANOS`. The node is fast again below half of either threshold.
     private static final int FACTOR = 4;
     private static final long MIN_EXCESS_NANOS = 40_000_000L;
 
-    /// Durations in nanoseconds, or `RecentDurations.UNKNOWN`. `tripNanos` is without the usual distance between zones.
+    /// Another member's measurements in nanoseconds, or `RecentDurations.UNKNOWN`. `tripNanos` excludes the
+    /// baseline latency between zones.
     record Peer(long tripNanos, long diskNanos, long costNanos) {}
 
     /// This node's own measurements, those of the members that report, and the number of all members.
     record Facts(long diskNanos, long loopNanos, List<Peer> peers, int members) {}
 
-    /// `cause` is present if the node is slow. One that is neither slow nor `isFast` stays what it is.
+    /// The result of one comparison. `cause` is present if the node is slow. A node that is neither slow nor
+    /// `isFast` keeps its previous state.
     record Reading(long costNanos, long usualNanos, Optional<SlowCause> cause, boolean isFast) {
-        /// The node is short of CPU time while most others are sluggish too, as on a machine that is busy as a whole.
+        /// Returns true if the node is short of CPU time while most others are also slow, as on an overloaded
+        /// shared machine.
         boolean isContended() {
             return cause.equals(Optional.of(SlowCause.PROCESSOR)) && 2 * usualNanos >= MIN_EXCESS_NANOS;
         }
@@ -30,7 +34,7 @@ final class SlowRule {
 
     private SlowRule() {}
 
-    /// A node that cannot be compared is not held to be slow.
+    /// Compares this node with the others. It counts as fast if there are too few measurements.
     static Reading read(Facts facts) {
         long disk = Math.max(0, facts.diskNanos);
         long others = kth(
@@ -49,7 +53,8 @@ final class SlowRule {
                 cost, usual, isSlow ? Optional.of(cause(disk, others, facts.loopNanos)) : Optional.empty(), isFast);
     }
 
-    /// The disk of a node that writes nothing may be no faster than this one's.
+    /// Returns the peers' commit times. The unmeasured disk of an idle peer is assumed to be as slow as the local
+    /// one.
     private static LongStream costsOfPeers(Facts facts) {
         return facts.peers.stream()
                 .filter(peer -> peer.costNanos != RecentDurations.UNKNOWN)
@@ -58,13 +63,14 @@ final class SlowRule {
                         : peer.costNanos);
     }
 
-    /// A late event loop lengthens the other two measurements as well.
+    /// Returns the dominant cause. Event loop lag takes precedence, because it also inflates the other two
+    /// measurements.
     private static SlowCause cause(long disk, long others, long loop) {
         if (2 * loop >= Math.max(disk, others)) return SlowCause.PROCESSOR;
         return disk >= others ? SlowCause.DISK : SlowCause.NETWORK;
     }
 
-    /// The `k`th smallest, from 1.
+    /// Returns the `k`th smallest value, counting from 1.
     private static long kth(LongStream values, int k) {
         return k == 0 ? 0 : values.sorted().skip(k - 1).findFirst().orElse(RecentDurations.UNKNOWN);
     }

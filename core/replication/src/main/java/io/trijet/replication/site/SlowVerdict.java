@@ -9,13 +9,14 @@ import java.time.Duration;
 /// which doubles with each relapse, and only then may lead again.
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
-    /// Nodes that compete for CPU time fall behind in turns, each for some seconds. So many such readings count as one.
+    /// The number of readings under CPU contention that count as one, because competing nodes take turns falling
+    /// behind for some seconds.
     private static final int CONTENDED_PER_READING = 10;
 
     static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();
     private static final int MAX_DOUBLINGS = 6;
 
-    /// After so long without being slow, the next time is no relapse.
+    /// The healthy period after which the cool-down is reset to its initial length.
     private static final long FORGIVEN_NANOS = Duration.ofHours(1).toNanos();
 
     enum State {
@@ -29,14 +30,14 @@ final class SlowVerdict {
     private int inARow;
     private int contended;
     private int relapses = -1;
-    /// When the present state began.
+    /// The time at which the current state was entered.
     private long sinceNanos;
 
     State state() {
         return state;
     }
 
-    /// Of the last time that it was slow.
+    /// Returns the cause of the most recent slow period.
     SlowCause cause() {
         return cause;
     }
@@ -45,8 +46,8 @@ final class SlowVerdict {
         return sinceNanos + (FIRST_REST_NANOS << Math.min(relapses, MAX_DOUBLINGS)) - nowNanos;
     }
 
-    /// `isNeeded`: so many others are slow or rest that they and this node would be no minority. A node that only
-    /// rests then leads again at once.
+    /// Updates the state with a reading. `isNeeded` is true if this node and the other slow or cooling-down nodes
+    /// would not be a minority; a cool-down then ends immediately.
     void next(SlowRule.Reading reading, boolean isNeeded, long nowNanos) {
         boolean speaksAgainst =
                 state == State.SLOW ? reading.isFast() : reading.cause().isPresent();
@@ -64,7 +65,7 @@ final class SlowVerdict {
         }
     }
 
-    /// The rule was switched off.
+    /// Resets the state, because slow-node detection is disabled.
     void forget() {
         relapses = -1;
         enter(State.FIT, 0);

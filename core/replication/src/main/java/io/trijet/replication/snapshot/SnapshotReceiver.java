@@ -21,7 +21,7 @@ public final class SnapshotReceiver {
 
     /// Result of adding a piece.
     public sealed interface Taken {
-        /// The snapshot is complete up to here.
+        /// The snapshot has been received up to `offset`, and more is expected.
         record More(int offset) implements Taken {}
 
         record Whole(HardStateStore.Snapshot snapshot) implements Taken {}

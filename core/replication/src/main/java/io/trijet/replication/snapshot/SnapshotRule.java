@@ -10,8 +10,8 @@ import java.util.OptionalLong;
 public final class SnapshotRule {
     private SnapshotRule() {}
 
-    /// True if the logs diverge exactly at the sender's `start`, so that no snapshot is needed. The sender then no
-    /// longer lists their last common term.
+    /// Returns true if the logs diverge exactly at the sender's `start`, so that no snapshot is needed. The sender
+    /// then no longer lists their last common term.
     public static boolean divergesAt(LogPoint start, State member) {
         long position = start.position();
         boolean isHeld = member.start().position() <= position
@@ -19,11 +19,11 @@ public final class SnapshotRule {
         return isHeld && member.termBefore(position).equals(OptionalLong.of(start.term()));
     }
 
-    /// True if the member will discard its log for one that begins at `start`.
+    /// Returns true if the member will discard its log for one that starts at `start`.
     ///
-    /// `AppendReceiver` stops the node rather than lose safe data that it must keep. Release 0.1.0 compares `lossy`
-    /// with its last term for that, which is at least as strict as later releases. It also keeps refusing a point
-    /// that its own log has below its safe end. Only the listed terms can rule that out.
+    /// `AppendReceiver` stops the node rather than lose committed data that it must keep. Release 0.1.0 compares
+    /// `lossy` with its last term for that, which is at least as strict as later releases. The receiver also keeps
+    /// rejecting a point that its own log has below its safe end. Only the listed terms can rule that out.
     static boolean mayBeginAt(long start, State member, ReplicationMode mode, long lossy) {
         if (member.safeEnd() <= start) return true;
         boolean mayLose = mode == ReplicationMode.ASYNC || lossy > member.last().term();

@@ -50,9 +50,9 @@ public final class SnapshotSender {
         this.snapshot = snapshot;
     }
 
-    /// A snapshot for a member that shares no point with this log: the whole log that is kept here, or only the part
-    /// from the checkpoint on if the member might refuse that. Empty if there is no checkpoint and the log does not
-    /// begin at its origin.
+    /// Returns a snapshot for a member that shares no point with this log. Replication resumes at the start of this
+    /// log, or at the checkpoint if the member might reject that. Empty if there is no checkpoint and the log does
+    /// not start at 0.
     public static Optional<HardStateStore.Snapshot> ofWholeLog(MemberParts parts, State member) throws IOException {
         var log = parts.local().log();
         long start = log.startPosition();
@@ -67,8 +67,8 @@ public final class SnapshotSender {
                 new HardStateStore.Snapshot(at, stateAt, isUsable ? latest.get().state() : NO_STATE));
     }
 
-    /// A snapshot for a member whose log begins at `start` and equals this one up to `at`, but lacks the
-    /// state. Empty while there is no checkpoint that its log reaches back to.
+    /// Returns a snapshot for a member that lacks the state, but whose log starts at `start` and matches this one
+    /// up to `at`. Empty while there is no checkpoint at or after the start of both logs.
     public static Optional<HardStateStore.Snapshot> ofState(MemberParts parts, long start, LogPoint at)
             throws IOException {
         var latest = parts.checkpoints().latest();
@@ -102,7 +102,7 @@ public final class SnapshotSender {
     }
 
     public void installed(SnapshotReceived installed) {
-        // The other end has restarted and lost what it had: starts over at the next heartbeat.
+        // The follower has restarted and lost the received chunks, so start over with the next retransmission.
         if (installed.offset() == 0) arrived = 0;
         if (installed.offset() > next || installed.offset() <= arrived) return;
         arrived = installed.offset();

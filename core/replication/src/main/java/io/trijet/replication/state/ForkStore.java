@@ -35,15 +35,15 @@ public final class ForkStore {
                     .ifPresent(in -> forks.put(cause, new Fork(cause, in.getLong(), in.getLong())));
     }
 
-    /// `terms` are those of the log of a member that has just become the leader.
+    /// Returns the stored forks. `terms` are the terms in the log of this member, which has just become the leader.
     public List<Fork> all(List<TermStart> terms) {
         return forks.values().stream()
                 .flatMap(fork -> fork.cause() == Fork.Cause.ROLLBACK ? placed(fork, terms).stream() : Stream.of(fork))
                 .toList();
     }
 
-    /// A directory that was rolled back changes the history only if it is the first to lead since. The fork is where
-    /// its term begins.
+    /// Places a rollback's fork at the start of this leader's term. Empty unless this is the first term since the
+    /// rollback, because only then does the rollback change the history.
     private static Optional<Fork> placed(Fork rollback, List<TermStart> terms) {
         var since =
                 terms.stream().filter(start -> start.term() >= rollback.term()).toList();
@@ -52,13 +52,13 @@ public final class ForkStore {
                 new Fork(rollback.cause(), rollback.term(), since.getFirst().position()));
     }
 
-    /// Durable on return, unless the disk is full: a promotion must not fail for that.
+    /// Adds a fork. Durable on return unless the disk is full, which must not fail a promotion.
     public void add(Fork fork) throws IOException {
         forks.put(fork.cause(), fork);
         if (disk.usableBytes() >= ROOM_BYTES) write(disk, fork);
     }
 
-    /// For a directory that is not running. Durable on return.
+    /// Writes a fork to the directory of a member that is not running. Durable on return.
     public static void write(Disk disk, Fork fork) throws IOException {
         var value = ByteBuffer.allocate(2 * Long.BYTES).putLong(fork.term()).putLong(fork.position());
         file(disk, fork.cause()).write(value.array());

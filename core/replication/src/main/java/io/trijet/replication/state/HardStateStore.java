@@ -33,7 +33,8 @@ public final class HardStateStore {
     private static final int VERSION = 2;
     private static final int SNAPSHOT_HEADER_BYTES = 40;
     private static final String VOTERS = "voters";
-    /// The term of a log that the directory was given when it was formatted: nothing older may be promised.
+    /// The file with the last term of a log that was restored when the directory was formatted. No older term may
+    /// be promised.
     private static final String FIRST_TERM = "first-term";
 
     private static final long ROOM_BYTES = 1 << 16;
@@ -47,6 +48,8 @@ public final class HardStateStore {
     private Remembered remembered;
     private Optional<LogPoint> snapshotStateAt = Optional.empty();
 
+    /// The contents of the term file.
+    ///
     /// - `term`: the highest term promised, followed or opened. Nothing older is acknowledged.
     /// - `vote`: the member (its number) that got this one's vote in `term` (`raft`).
     /// - `opened`: the last term this member opened itself.
@@ -83,8 +86,8 @@ public final class HardStateStore {
         }
     }
 
-    /// A checkpoint that came from a leader, kept until the broker has one of its own that is as young: the log
-    /// begins at `at`, and the state is that of `stateAt`.
+    /// A checkpoint received from a leader, stored until the broker has its own that is at least as recent. The log
+    /// starts at `at`, and `state` is the broker state at `stateAt`.
     public record Snapshot(LogPoint at, LogPoint stateAt, MemorySegment state) {}
 
     public HardStateStore(Disk disk, boolean isInitialMember) throws IOException {
@@ -105,13 +108,13 @@ public final class HardStateStore {
         return stored.isEmpty() ? 0 : ByteBuffer.wrap(stored.get()).getLong();
     }
 
-    /// For a directory that never ran, and whose log ends in `term`. Durable on return.
+    /// Sets the initial term of a new directory whose restored log ends in `term`. Durable on return.
     public static void beginAt(Disk disk, long term) throws IOException {
         var value = ByteBuffer.allocate(Long.BYTES).putLong(term).array();
         new StoredValue(disk, FIRST_TERM).write(value);
     }
 
-    /// How far the log was safe.
+    /// Returns the file that stores the safe end.
     public SafeEndFile safeEndFile() {
         return safeEndFile;
     }
@@ -124,12 +127,13 @@ public final class HardStateStore {
         return remembered;
     }
 
-    /// False while a term or a vote cannot be stored: on a full disk that needs room for every change.
+    /// Returns false while a term or vote cannot be saved, because the disk is full and does not overwrite in
+    /// place.
     public boolean canSave() throws IOException {
         return disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES;
     }
 
-    /// Durable on return.
+    /// Saves the hard state. Durable on return.
     public void save(Remembered changed) throws IOException {
         assert changed.term() >= remembered.term() : "term " + changed.term() + " after " + remembered.term();
         if (changed.equals(remembered)) return;
@@ -144,12 +148,12 @@ public final class HardStateStore {
         remembered = changed;
     }
 
-    /// The voters last reported to this member; empty if none ever were.
+    /// Returns the voters last reported to this member; empty if none ever were.
     public Optional<Voters> voters() throws IOException {
         return voters(votersFile);
     }
 
-    /// The same of a member that does not run.
+    /// Reads the saved voters of a member that is not running.
     public static Optional<Voters> votersIn(Disk disk) throws IOException {
         return voters(DuplicatedValue.open(disk, VOTERS));
     }
@@ -164,7 +168,7 @@ public final class HardStateStore {
         }
     }
 
-    /// Durable on return. Only the first time it takes room on the disk.
+    /// Saves the voters. Durable on return. Only the first call allocates disk space.
     public void saveVoters(Voters voters) throws IOException {
         votersFile.write(voters.encoded().toArray(ValueLayout.JAVA_BYTE));
     }
@@ -183,12 +187,13 @@ public final class HardStateStore {
         }
     }
 
-    /// Where the state of the snapshot belongs that is kept, as far as it was read or saved in this life.
+    /// Returns the log point of the stored snapshot's state; empty unless this process has read or saved that
+    /// snapshot.
     public Optional<LogPoint> snapshotStateAt() {
         return snapshotStateAt;
     }
 
-    /// For a snapshot that is being received.
+    /// Creates a spool for a snapshot that is being received.
     public Spool newSpool(Tuning tuning) {
         return new Spool(disk, tuning);
     }

@@ -32,7 +32,7 @@ public final class KnownDirectories {
     private static final int MAX = 9;
     private static final int VALUE_BYTES = 1 + MAX * (1 + DirectoryState.MAX_BYTES);
     private static final int SLOT_DISTANCE = 2048;
-    /// A file is not made on a disk that has less.
+    /// The minimum free disk space for creating a file.
     private static final long ROOM_BYTES = 1 << 16;
 
     private final Disk disk;
@@ -85,7 +85,8 @@ public final class KnownDirectories {
         return Optional.ofNullable(known.get(member));
     }
 
-    /// A member says how its directory stands. What it said in an earlier run and comes late changes nothing.
+    /// Records the directory state that a member has reported. Ignores a delayed report from an earlier process
+    /// run.
     public void learn(NodeId member, DirectoryState reported) throws IOException {
         int number = membership.numberOf(member);
         var before = known.get(member);
@@ -98,7 +99,8 @@ public final class KnownDirectories {
         (part == null ? open(number / MAX) : part).isChanged = true;
     }
 
-    /// The member had everything below `position` on its disk, as what it announced shows.
+    /// Records that the member had everything below `position` on its disk, as implied by the safe end that it
+    /// sent.
     public void reached(NodeId member, long position) throws IOException {
         var before = known.get(member);
         if (before == null || before.position() >= position) return;

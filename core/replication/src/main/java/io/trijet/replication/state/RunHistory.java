@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 ///  runs file:  version 1, accepts loss 1, directory id, former directory id (names), first run 8, count 2, (id 8) …
 /// ```
 public final class RunHistory {
-    /// Number of runs that are remembered, the latest ones.
+    /// The number of most recent runs that are stored.
     static final int MAX_KEPT = 256;
 
     private static final String NAME = "runs";
@@ -33,6 +33,8 @@ public final class RunHistory {
     private final DuplicatedValue file;
     private Stored stored;
 
+    /// The contents of the runs file.
+    ///
     /// - `acceptsLoss`: an operator declared that this copy counts, regardless of what it has forgotten.
     /// - `directoryId`: differs from the id that the directory was formatted with once it was found to be an older
     ///   copy; `former` is the previous id (empty: none).
@@ -65,16 +67,16 @@ public final class RunHistory {
         stored = found.isPresent() ? parse(found.get()) : new Stored(false, directoryId, "", 1, List.of());
     }
 
-    /// Begins the next run: durable on return.
+    /// Records the start of a new run. Durable on return.
     public static RunHistory begin(Disk disk, String directoryId, RandomGenerator randomness) throws IOException {
         var runs = new RunHistory(disk, directoryId);
         runs.save(runs.stored.withNext(randomness.nextLong()));
         return runs;
     }
 
-    /// Lets the directory of a stopped member count again under the id that it had before it was found to be an
-    /// older copy, and lets its next run count regardless of what the others remember. False if it never ran in
-    /// this version: there is nothing to accept.
+    /// Lets the directory of a stopped member count again under the id that it had before a rollback was detected,
+    /// and lets its next run count regardless of what the others have stored. Returns false if it never ran in this
+    /// version, so that there is nothing to accept.
     public static boolean acceptLoss(Disk disk) throws IOException {
         if (!disk.exists(NAME)) return false;
         var runs = new RunHistory(disk, "");
@@ -85,13 +87,13 @@ public final class RunHistory {
         return true;
     }
 
-    /// It was found to be an older copy and has been admitted since.
+    /// Returns true if `directoryId`, which was assigned after a rollback, has since been admitted as a voter.
     private static boolean isVoter(Disk disk, String directoryId) throws IOException {
         var voters = HardStateStore.votersIn(disk);
         return voters.isPresent() && voters.get().directoryIds().contains(directoryId);
     }
 
-    /// The same of a shard that is not open here; empty if it never ran.
+    /// Reads the directory id of a shard that is not open; empty if it never ran.
     public static Optional<String> directoryIdIn(Disk disk) throws IOException {
         return disk.exists(NAME) ? Optional.of(new RunHistory(disk, "").directoryId()) : Optional.empty();
     }
@@ -100,7 +102,7 @@ public final class RunHistory {
         return stored.directoryId();
     }
 
-    /// True if this directory was found to be an older copy of itself.
+    /// Returns true if this directory was given a new id because a rollback was detected.
     public boolean isRenamed() {
         return !stored.former().isEmpty();
     }
@@ -117,7 +119,8 @@ public final class RunHistory {
         return stored.ids().getLast();
     }
 
-    /// What others remember of runs before this one is void: too long ago to judge, or accepted.
+    /// Returns the number of the oldest stored run. Reports about earlier runs are ignored: they are too old to
+    /// verify, or their loss was accepted.
     public long first() {
         return stored.first();
     }
@@ -126,27 +129,27 @@ public final class RunHistory {
         return run >= stored.first() && run <= stored.last() && stored.ids().get((int) (run - stored.first())) == id;
     }
 
-    /// This run goes on under a number above `known`, and what others remember of earlier ones is void.
+    /// Renumbers the current run above `known`, so that other members' reports about earlier runs are ignored.
     public void skip(long known, RandomGenerator randomness) throws IOException {
         long next = Math.max(known, stored.last()) + 1;
         save(new Stored(
                 stored.acceptsLoss(), stored.directoryId(), stored.former(), next, List.of(randomness.nextLong())));
     }
 
-    /// The directory is another one from now on, with no past: durable on return. `hasCounted`: as what it is
-    /// called now.
+    /// Assigns a new directory id and clears the history after a rollback. `hasCounted` is true if the directory
+    /// counted toward a quorum under its current id. Durable on return.
     public void rename(String directoryId, boolean hasCounted, RandomGenerator randomness) throws IOException {
         var former = isRenamed() && !hasCounted ? stored.former() : stored.directoryId();
         save(new Stored(false, directoryId, former, 1, List.of(randomness.nextLong())));
     }
 
-    /// The same for a directory whose contents are given up on purpose: there is nothing that an operator could
-    /// accept.
+    /// Assigns a new directory id and clears the history when the contents are discarded deliberately. Keeps no
+    /// former id, since there is no loss for an operator to accept.
     public void beginAnew(String directoryId, RandomGenerator randomness) throws IOException {
         save(new Stored(false, directoryId, "", 1, List.of(randomness.nextLong())));
     }
 
-    /// Every other member has responded: from now on this directory is checked like any other.
+    /// Resumes normal rollback checks after an accepted loss. Called once every other member has responded.
     public void endAcceptance() throws IOException {
         if (acceptsLoss()) save(stored.accepting(false));
     }

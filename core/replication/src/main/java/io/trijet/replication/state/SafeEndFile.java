@@ -34,14 +34,14 @@ public final class SafeEndFile {
         return file.hasRoom();
     }
 
-    /// Writes a higher mark without waiting. Nothing happens while one is on its way, or while there is no room
-    /// for it.
+    /// Writes a higher safe end without waiting for the fsync. Does nothing while another fsync is in flight, or
+    /// the disk is full.
     public void raise(long safeEnd, Lane lane, Consumer<IOException> failed) throws IOException {
         if (safeEnd == marked || !file.isFree()) return;
         file.write(encoded(safeEnd), lane, failed);
     }
 
-    /// Writes a mark: durable on return.
+    /// Writes the safe end. Durable on return.
     public void set(long safeEnd) throws IOException {
         if (safeEnd == marked && !file.isFsyncing()) return;
         file.writeDurably(encoded(safeEnd));

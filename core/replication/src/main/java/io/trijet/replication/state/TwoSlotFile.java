@@ -42,7 +42,7 @@ public final class TwoSlotFile {
         this.distance = distance;
         slot = MemorySegment.ofArray(new byte[VALUE + valueBytes + Integer.BYTES]);
         assert slot.byteSize() <= distance : slot.byteSize() + " bytes in a slot of " + distance;
-        // Whole and zero, not a hole: on a full disk too there is room for both slots.
+        // Write zeros rather than a sparse file, so that both slots stay writable on a full disk.
         if (!disk.exists(name) || !canRead(disk, name))
             disk.replace(name, MemorySegment.ofArray(new byte[2 * distance]));
         file = disk.open(name);
@@ -51,7 +51,8 @@ public final class TwoSlotFile {
             if (file.size() >= number * this.distance + slot.byteSize()) read(number);
     }
 
-    /// A value that is lost is only an older one than it might be.
+    /// Returns true if the file is readable. An unreadable file can be replaced, because a lost value is equivalent
+    /// to a stale one.
     private static boolean canRead(Disk disk, String name) {
         try {
             disk.read(name);
@@ -70,7 +71,7 @@ public final class TwoSlotFile {
                 MemorySegment.ofArray(slot.asSlice(VALUE, valueBytes).toArray(ValueLayout.JAVA_BYTE)));
     }
 
-    /// Content of the file when it was opened; empty if nothing was ever written.
+    /// Returns the value that the file held when it was opened; empty if none was ever written.
     public Optional<MemorySegment> found() {
         return found;
     }
@@ -79,7 +80,7 @@ public final class TwoSlotFile {
         return isFsyncing;
     }
 
-    /// True if no write is in progress, and there is room for the next value.
+    /// Returns true if no write is in progress, and the disk has room for the next value.
     public boolean isFree() throws IOException {
         return !isFsyncing && hasRoom();
     }
@@ -88,7 +89,7 @@ public final class TwoSlotFile {
         return disk.writesInPlace() || disk.usableBytes() >= ROOM_BYTES;
     }
 
-    /// Writes the value without waiting for the disk. Only while it is free.
+    /// Writes the value without waiting for the fsync. Call only while `isFree` returns true.
     public void write(MemorySegment value, Lane lane, Consumer<IOException> failed) throws IOException {
         assert !isFsyncing : "an fsync of the value is in progress";
         put(value);

@@ -37,7 +37,7 @@ public final class BigEndianReader {
         return bytes.get(LONG, take(8));
     }
 
-    /// A length, term, position or count, which must not be negative.
+    /// Reads a length, term, position or count, and rejects a negative value.
     public long getNatural(String what) throws MalformedMemberMessageException {
         long value = getLong();
         if (value < 0) throw new MalformedMemberMessageException(what + " is " + value);
@@ -75,7 +75,7 @@ public final class BigEndianReader {
         return new LogPoint(term, position, getInt());
     }
 
-    /// All that is left, which must be `length` bytes.
+    /// Returns the remaining bytes, which must number exactly `length`.
     MemorySegment rest(int length) throws MalformedMemberMessageException {
         long left = bytes.byteSize() - next;
         if (left != length)

@@ -61,7 +61,7 @@ public final class BigEndianWriter {
         return putLong(point.term()).putLong(point.position()).putInt(point.chain());
     }
 
-    /// What was written since `start`; valid until the next one.
+    /// Returns the bytes written since `start`, which stay valid until its next call.
     public MemorySegment written() {
         return bytes.asSlice(0, next);
     }

@@ -10,7 +10,7 @@ import io.trijet.replication.Membership;
 /// promised, and below `position` it had all safe records on its disk. This state says nothing about a directory with a
 /// different `directoryId`.
 public record DirectoryState(String directoryId, long run, long runId, long term, long position) {
-    /// The longest encoding.
+    /// The maximum encoded size.
     public static final int MAX_BYTES = 2 + Membership.MAX_NAME_BYTES + 4 * Long.BYTES;
 
     public DirectoryState at(long further) {

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 public record GenerationState(Generation generation, boolean isRestored, long checkFrom, long checkNanos) {
     public static final GenerationState FIRST = new GenerationState(Generation.FIRST, true, 0, 0);
 
-    /// The longest encoding.
+    /// The maximum encoded size.
     public static final int MAX_BYTES = 18 + 33 * Generation.MAX_FOUNDINGS;
 
     public void write(BigEndianWriter to) {

@@ -24,7 +24,7 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
     private static final int WORD_NUMBERS = Integer.SIZE - 1;
     private static final int MAX_WORDS = Math.ceilDiv(VotingConfiguration.MAX_NUMBERS, WORD_NUMBERS);
 
-    /// The longest encoding.
+    /// The maximum encoded size.
     public static final int MAX_BYTES =
             2 * Long.BYTES + 2 * MAX_WORDS * Integer.BYTES + 1 + Voters.MAX_COUNT * (2 + Membership.MAX_NAME_BYTES);
 
@@ -41,7 +41,7 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
         return !names.isEmpty();
     }
 
-    /// The payload of its record.
+    /// Encodes this configuration as the payload of a log record.
     public MemorySegment payload() {
         return writePayload(new BigEndianWriter(MAX_BYTES)).written();
     }
@@ -54,7 +54,7 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
         return to;
     }
 
-    /// Of a record of `term` that ends at `end`.
+    /// Decodes the payload of a record of `term` that ends at `end`.
     public static LoggedConfiguration ofRecord(long term, long end, MemorySegment payload)
             throws MalformedMemberMessageException {
         return read(term, end, new BigEndianReader(payload));

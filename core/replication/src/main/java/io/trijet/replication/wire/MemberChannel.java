@@ -49,18 +49,18 @@ public final class MemberChannel {
 
     /// Callbacks for received messages, on the lane.
     public interface Receiver {
-        /// From a member that was admitted. Bytes are valid during the call only.
+        /// Handles a message from a member whose handshake was accepted. Its bytes are valid only during the call.
         void received(NodeId from, MemberMessage message);
 
-        /// A message came from a member that must say hello first.
+        /// Called when a message arrives from a member that has not completed a handshake.
         void ungreeted(NodeId from);
 
         void connected(NodeId member);
 
-        /// A message arrived from a member that appears to be in another generation.
+        /// Called when a message arrives from a member that appears to be in another generation.
         default void estranged(NodeId from) {}
 
-        /// The connection to this member was lost. The failure detector is notified too, and decides on its
+        /// Called when the connection to `member` is lost. The failure detector is notified too, and decides on its
         /// health.
         void lost(NodeId member);
     }
@@ -89,18 +89,18 @@ public final class MemberChannel {
         network.onReceive(shard, lane, new Incoming(receiver));
     }
 
-    /// The data directory that the member last said it runs on; empty if it has not said hello.
+    /// Returns the directory id from the member's last handshake; empty if there was none.
     public Optional<String> directoryIdOf(NodeId member) {
         return Optional.ofNullable(directoryIds.get(member));
     }
 
-    /// The newest protocol version that the member spoke when it last said hello; 0 if it has not.
+    /// Returns the highest protocol version from the member's last handshake; 0 if there was none.
     public int versionOf(NodeId member) {
         return versions.getOrDefault(member, 0);
     }
 
-    /// The identity that this member advertises. Members that do not support the cluster's feature level reject it,
-    /// and it rejects them.
+    /// Returns the identity that this member advertises. Members that do not support the cluster's feature level
+    /// reject it, and are rejected in turn.
     public Identity identity() {
         return new Identity(
                 level.current(),
@@ -113,12 +113,12 @@ public final class MemberChannel {
                 flush);
     }
 
-    /// This member says hello as that directory id from now on.
+    /// Sets the directory id that this member advertises in handshakes.
     public void runsOn(String newDirectoryId) {
         directoryId = newDirectoryId;
     }
 
-    /// This member speaks to those of this generation from now on, each of which has to say hello again.
+    /// Restricts the channel to members of `generation`, each of which must repeat its handshake.
     public void belongsTo(Generation generation) {
         generationMark = generation.isFirst() ? 0 : Long.hashCode(generation.id()) | 1;
         directoryIds.clear();
@@ -188,8 +188,8 @@ public final class MemberChannel {
         }
     }
 
-    /// A member of the first generation cannot distinguish a newer generation from another cluster; that
-    /// generation's members inform it.
+    /// Returns true if the message appears to come from another generation. A member of the first generation cannot
+    /// distinguish a newer generation from another cluster; that generation's members inform it.
     private boolean isOfOtherGeneration(MemberCodec.Header header) {
         return generationMark != 0 && header.fingerprint() != fingerprintOf(header);
     }
@@ -256,7 +256,7 @@ public final class MemberChannel {
                 membership.self());
     }
 
-    /// Counts, and logs each reason once until the member connects anew.
+    /// Counts a rejected message, and logs each reason once per connection. Always returns false.
     private boolean reject(NodeId from, ReplicationMetric metric, String why) {
         meter.add(metric, 1);
         boolean isKnown = membership.numberOf(from) >= 0;

@@ -59,7 +59,7 @@ import java.util.Optional;
 ///  7 append     previous term 8, previous chain 4, safe end 8, sent 8, masterOffset 8, bodySize 4, body …
 ///  8 appended   written 8, echo 8, gap 1, confirms 1, served 8, progress 8
 ///  9 snapshot       at 20, state at 20, lossy 8, total 4, offset 4, size 4, bytes …
-/// 10 restored from a snapshot     offset 4
+/// 10 snapshot received  offset 4
 /// 11 ask pre-vote  last term 8, last position 8, leader is gone 1
 /// 12 pre-vote      granted 1
 /// 13 ask vote      last term 8, last position 8, transfer 1
@@ -81,21 +81,21 @@ import java.util.Optional;
 /// version that supports them: 2, and 3 from `voters` on. The last three fields of `append` correspond to the
 /// challenge's push, and the last eight bytes of `appended` to its progress report.
 public final class MemberCodec {
-    /// In the header of each message.
+    /// The format version in the header of each message.
     static final int VERSION = 1;
-    /// Members that speak this version take reports.
+    /// The first protocol version that supports directory reports.
     public static final int WITH_REPORTS = 2;
-    /// Members that speak this version know that voters change.
+    /// The first protocol version that supports changes of the voter set.
     public static final int WITH_CONFIGURATIONS = 3;
-    /// Members that speak this version may keep messages besides their logs.
+    /// The first protocol version that supports kept messages.
     public static final int WITH_KEPT = 3;
-    /// The newest version spoken here.
+    /// The highest protocol version that this node supports.
     static final int NEWEST = FeatureLevel.NEWEST;
     /// The maximum number of terms in a hello, which lists the latest ones. The leader compares them with all of its
     /// own, so this limits the terms of a divergent tail, not the terms that a follower may miss.
     static final int MAX_TERMS = 512;
 
-    /// Room for any head: the largest is a hello.
+    /// The maximum size of a message without its body. The largest is a hello.
     public static final int MAX_HEAD_BYTES =
             256 + (4 + Voters.MAX_COUNT) * (2 + Membership.MAX_NAME_BYTES) + MAX_TERMS * 16;
 
@@ -105,7 +105,7 @@ public final class MemberCodec {
     private static final int FETCH_RANGE = 21, RANGE = 22, UNSOUND = 23, REPORT = 24, CONFIGURATION = 25;
     private static final int GIVE_UP = 26;
     private static final int FETCH_KEPT = 27, KEPT_FILE = 28, KEPT_WHOLE = 29, KEPT_UNKNOWN = 30;
-    // On the wire a choice is its place in the list: lists only grow at their end.
+    // The modes, indexed by wire code. This list and the two below may grow only at the end.
     private static final List<ReplicationMode> MODES =
             List.of(ReplicationMode.SINGLE, ReplicationMode.ASYNC, ReplicationMode.SYNC, ReplicationMode.RAFT);
     private static final List<FlushMode> FLUSHES = List.of(FlushMode.SYNC, FlushMode.ASYNC);
@@ -115,10 +115,10 @@ public final class MemberCodec {
 
     private MemberCodec() {}
 
-    /// The first 24 bytes: what is checked before anything else.
+    /// The first 24 bytes of a message, which are validated first.
     record Header(int version, int kind, int sender, int fingerprint, long term, long link) {}
 
-    /// Writes all of a message but its body.
+    /// Encodes a message, except for its body.
     public static MemorySegment encode(BigEndianWriter to, int sender, int fingerprint, MemberMessage message) {
         to.start().putByte(VERSION).putByte(kindOf(message)).putShort(sender).putInt(fingerprint);
         to.putLong(message.term()).putLong(message.link());
@@ -165,7 +165,7 @@ public final class MemberCodec {
         return to.written();
     }
 
-    /// What travels behind the head.
+    /// Returns the message's body, which is sent after the encoded fields; empty if it has none.
     public static MemorySegment body(MemberMessage message) {
         return switch (message) {
             case Append append -> append.records();
@@ -196,7 +196,7 @@ public final class MemberCodec {
                 from.getLong());
     }
 
-    /// Reads what follows the header. A body is a window on the message's bytes.
+    /// Decodes the fields after the header. A body is a view of the received bytes, not a copy.
     static MemberMessage decode(Header header, BigEndianReader from) throws MalformedMemberMessageException {
         var message = fields(header, from);
         from.end();

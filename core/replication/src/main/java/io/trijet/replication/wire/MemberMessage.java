@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 public sealed interface MemberMessage {
     long term();
 
-    /// 0 for what belongs to no link.
+    /// Returns the link (session id); 0 if the message belongs to no session.
     default long link() {
         return 0;
     }
@@ -30,7 +30,7 @@ public sealed interface MemberMessage {
     /// Messages from a leader, or a member that is opening a term, to a member that replicates its log.
     sealed interface ToFollower extends MemberMessage {}
 
-    /// The answer of a member that takes in another's log.
+    /// Responses from a member that replicates another member's log.
     sealed interface ToLeader extends MemberMessage {}
 
     /// Messages before a promoted member opens its term (`async`, `sync`).
@@ -43,21 +43,21 @@ public sealed interface MemberMessage {
     /// Messages about forced recovery (`raft`). Only from feature level 4 on.
     sealed interface Recovery extends Upkeep {}
 
-    /// The sender's generation. The only message that members of different generations take from each other.
+    /// The sender's generation. The only message that members of different generations accept from each other.
     record GenerationReport(long term, GenerationState state) implements Recovery {}
 
     /// Requests a member's state because an operator has asked for a forced recovery. The link is the requester's
     /// number for the request.
     record AskStanding(long term, long link) implements Recovery {}
 
-    /// The answer to `AskStanding`.
+    /// The response to `AskStanding`.
     record Standing(long term, long link, RecoveryRule.Survivor survivor) implements Recovery {}
 
-    /// Handshake: the sender's identity and the state of its log. A question carries a nonce as its link,
-    /// which the answer repeats.
+    /// A handshake with the sender's identity and the state of its log. A request carries a nonce as its link,
+    /// which the response echoes.
     record Hello(long term, long link, boolean isAnswer, Identity identity, State state) implements MemberMessage {}
 
-    /// Identity of a member. It must fit before anything else that the member says is believed.
+    /// The identity of a member, which must be validated before its other messages are accepted.
     record Identity(
             int minVersion,
             int maxVersion,
@@ -68,10 +68,10 @@ public sealed interface MemberMessage {
             ReplicationMode mode,
             FlushMode flush) {}
 
-    /// State of a member. `confirms` is false while it may have forgotten what it promised (a wiped disk)
-    /// or lost what it had (a damaged log): then it counts for nothing. `opened` is the last term it opened itself,
-    /// `lossy` the highest term known to have been opened with data loss accepted.
-    /// `voters` is what it knows to be committed (`raft`).
+    /// The state of a member. `confirms` is false while it may have lost its hard state (a wiped disk) or records
+    /// (a corrupt log); it then does not count toward a quorum. `opened` is the last term that it opened itself,
+    /// and `lossy` the highest term known to have been opened with data loss accepted. `voters` are the committed
+    /// voters that it knows (`raft`).
     record State(
             boolean leads,
             boolean confirms,
@@ -86,8 +86,8 @@ public sealed interface MemberMessage {
             terms = List.copyOf(terms);
         }
 
-        /// The term of the record that ends at `position`, which the log must hold. Empty if the listed terms do not
-        /// reach back that far.
+        /// Returns the term of the record that ends at `position`, which the log must hold. Empty if the listed
+        /// terms do not reach back that far.
         public OptionalLong termBefore(long position) {
             boolean isListed = terms.isEmpty() || terms.getFirst().position() <= position;
             if (isListed && position == start.position()) return OptionalLong.of(start.term());
@@ -102,18 +102,19 @@ public sealed interface MemberMessage {
     /// of it), and the receiver's as last reported to the sender. Sent only to members that support version 2.
     record DirectoryReport(long term, Optional<DirectoryState> own, Optional<DirectoryState> yours) implements Upkeep {}
 
-    /// Which members vote (`raft`), as the sender knows it to be committed. Only to members that speak version 3.
+    /// The latest voting configuration that the sender knows to be committed (`raft`). Sent only to members that
+    /// support version 3.
     record ConfigurationReport(long term, LoggedConfiguration configuration) implements Upkeep {}
 
-    /// "Acknowledge nothing older than `term`, which I am about to open." `from` is the highest term the sender
-    /// knew.
+    /// Requests a promise to acknowledge nothing older than `term`, which the sender is about to open. `from` is
+    /// the highest term that the sender knew.
     record OpenTerm(long term, boolean byOperator, long from) implements Takeover {}
 
-    /// The answer to `OpenTerm`, on disk before it was sent if `granted`; `known` is the highest term known
-    /// here.
+    /// The response to `OpenTerm`. A granted promise is on disk before it is sent. `known` is the highest term that
+    /// the responder knows.
     record TermAnswer(long term, boolean isGranted, boolean confirms, long known, LogPoint last) implements Takeover {}
 
-    /// About who leads (`raft`): the core of consensus speaks to the other's core.
+    /// An election message between the consensus cores of two members (`raft`).
     record Election(RaftMessage message) implements MemberMessage {
         @Override
         public long term() {
@@ -121,35 +122,36 @@ public sealed interface MemberMessage {
         }
     }
 
-    /// "Feed me your log on this link, I need its tail before I open `term`."
+    /// Requests the receiver's log on this link, because the sender needs its tail before it opens `term`.
     record Donate(long term, long link) implements Takeover {}
 
-    /// "Our logs have this point in common: cut yours there, I go on from it." `last` is the log that was
-    /// thought of.
+    /// Instructs the receiver to truncate its log at `common`, the last point that both logs share, from which
+    /// replication continues. `last` is the end of the receiver's log as the sender knows it.
     record Align(long term, long link, LogPoint common, LogPoint last, long safeEnd, long lossy)
             implements ToFollower {}
 
-    /// The answer to `Align`, or to anything on a link that is not known here.
+    /// The response to `Align`, or to any message on a link that the receiver does not know.
     record Aligned(long term, long link, Outcome outcome, long progress, long cutBytes, long cutMessages)
             implements ToLeader {}
 
     /// Result of an alignment.
     enum Outcome {
-        /// The link stands; what is above the common point was cut.
+        /// The session is established, and records above the common point were truncated.
         DONE,
-        /// My log is not as you think, or I do not know this link: say hello again.
+        /// The receiver's log has changed, or it does not know the link. The sender must repeat the handshake.
         AGAIN,
-        /// What is derived from my log cannot be rebuilt at that point: give me a checkpoint.
+        /// The receiver cannot rebuild its state at the common point, and needs a snapshot.
         SEED
     }
 
-    /// Whole records that follow `previous`; none at all is a heartbeat. `sentNanos` comes back in `Appended`.
+    /// Complete records that follow `previous`; an append without records is a heartbeat. `Appended` echoes
+    /// `sentNanos`.
     record Append(long term, long link, LogPoint previous, long safeEnd, long sentNanos, MemorySegment records)
             implements ToFollower {}
 
-    /// Progress of the receiver on this link: `written` in its file, `progress` on its disk (with
-    /// `flush=async`: written). `isGap`: something before what just came is missing. `confirms` as in `State`.
-    /// `served` is the safe end as it is known there.
+    /// The follower's progress in this session. `written` is its written end, `progress` its fsynced end (with
+    /// `flush=async`: written), and `served` its safe end. `isGap` is true if records before the last append are
+    /// missing. For `confirms`, see `State`.
     record Appended(
             long term,
             long link,
@@ -161,8 +163,8 @@ public sealed interface MemberMessage {
             long progress)
             implements ToLeader {}
 
-    /// A piece of a checkpoint: the receiver's log goes on at `at`, or begins anew there, and once it has
-    /// come to `stateAt` these `total` bytes are the state.
+    /// A chunk of a checkpoint of `total` bytes. The receiver's log continues at `at`, or is reset to it, and the
+    /// checkpoint is applied once the log reaches `stateAt`.
     record InstallSnapshot(
             long term, long link, LogPoint at, LogPoint stateAt, long lossy, int total, int offset, MemorySegment bytes)
             implements ToFollower {}
@@ -171,22 +173,22 @@ public sealed interface MemberMessage {
     /// only to members that support version 3.
     record GiveUp(long term, long link) implements ToFollower {}
 
-    /// So much of the checkpoint is here.
+    /// Acknowledges the first `offset` bytes of a snapshot.
     record SnapshotReceived(long term, long link, int offset) implements ToLeader {}
 
-    /// "The records between these points are damaged here: give me them, from `offset` on." Any member may ask
-    /// any other, in any term; the link is the asker's number for it.
+    /// Requests the records between two points, starting at byte `offset`, to repair a corrupt range. Any member
+    /// may send it to any other, in any term; the link is the requester's id for the fetch.
     record FetchRange(long term, long link, LogPoint from, LogPoint until, int offset) implements Upkeep {}
 
-    /// A piece of a range that was asked for; none at all: it is not here, or not sound here either.
+    /// A chunk of a requested range; empty if the responder lacks the range, or its own records are corrupt.
     record Range(long term, long link, int offset, MemorySegment records) implements Upkeep {}
 
-    /// "Give me what you keep besides your log." Only to members that speak version 3.
+    /// Requests kept messages, which are stored outside the log. Sent only to members that support version 3.
     record FetchKept(long term, long link, KeptFetchRequest ask) implements Upkeep {}
 
-    /// The answer to `FetchKept`.
+    /// The response to `FetchKept`.
     record Kept(long term, long link, KeptFetchResponse answer) implements Upkeep {}
 
-    /// "The record that you sent me at `position` is not sound."
+    /// Notifies the sender of a log that its record at `position` is corrupt.
     record Unsound(long term, long link, long position) implements Upkeep {}
 }

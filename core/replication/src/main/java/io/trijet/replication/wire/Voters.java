@@ -17,10 +17,10 @@ import java.util.StringJoiner;
 /// A directory that is not listed here may have forgotten a vote or a promise (a wiped disk): it replicates the log as
 /// a learner, and does not count, until a majority of the others has committed a record that names it.
 public record Voters(long position, List<String> directoryIds) {
-    /// As many as there are numbers.
+    /// The maximum number of entries, one per member number.
     public static final int MAX_COUNT = VotingConfiguration.MAX_NUMBERS;
 
-    /// What a directory knows that never belonged to the shard.
+    /// The value for a directory that has never belonged to the shard.
     public static final Voters UNKNOWN = new Voters(-1, List.of());
 
     public Voters {
@@ -30,7 +30,8 @@ public record Voters(long position, List<String> directoryIds) {
                     "a broker name can have at most " + MAX_COUNT + " members, got " + directoryIds.size());
     }
 
-    /// The initial members, before any record.
+    /// Returns the directories of the initial members, which apply until the first record; `UNKNOWN` if this
+    /// directory is not one of them.
     public static Voters initialMembers(Membership membership) {
         if (!membership.isInitialMember()) return UNKNOWN;
         var directoryIds = new ArrayList<String>();
@@ -43,7 +44,7 @@ public record Voters(long position, List<String> directoryIds) {
         return member < directoryIds.size() && !directoryId.isEmpty() && directoryId.equals(directoryIds.get(member));
     }
 
-    /// The same with another directory for one member, in a record that ends at `end`.
+    /// Returns a copy in which `member` has the given directory id, as of a record that ends at `end`.
     public Voters with(int member, String directoryId, long end) {
         var changed = new ArrayList<>(directoryIds);
         while (changed.size() <= member) changed.add("");
@@ -75,7 +76,7 @@ public record Voters(long position, List<String> directoryIds) {
         return new Voters(position, directoryIds);
     }
 
-    /// `names` by number: of those that this member knows.
+    /// Describes the voters for log messages. `names` are the known node names, indexed by member number.
     public static String describe(Voters voters, List<String> names) {
         var text = new StringJoiner(" ");
         for (int i = 0; i < Math.min(names.size(), voters.directoryIds.size()); i++)
