@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// The project's tracked Java sources, read once.
 public final class SourceTree {
-    /// The folders that hold modules.
+    /// The folders that hold modules. Each may depend only on those before it.
     static final List<String> FOLDERS = List.of("core", "node", "cli", "lab", "testing");
 
     private static final Map<String, List<Source>> SOURCES = new ConcurrentHashMap<>();
