@@ -35,7 +35,9 @@ final class FolderDependenciesTest {
 
     @Test
     void no_pom_depends_on_a_higher_folder() {
-        assertNoViolations(modules.values().stream().map(module -> module.resolve("pom.xml")).toList());
+        assertNoViolations(modules.values().stream()
+                .map(module -> module.resolve("pom.xml"))
+                .toList());
     }
 
     @Test
@@ -114,14 +116,17 @@ final class FolderDependenciesTest {
         if (file.endsWith("pom.xml"))
             return matches(DEPENDENCY, text)
                     .filter(OWN_GROUP.asPredicate())
-                    .flatMap(entry -> checkedModules(matches(ARTIFACT, entry).limit(1), entry.contains("<scope>test<")));
+                    .flatMap(
+                            entry -> checkedModules(matches(ARTIFACT, entry).limit(1), entry.contains("<scope>test<")));
         if (file.toString().endsWith(".java"))
             return checkedModules(matches(JAVA_IMPORT, text), file.toString().contains("/src/test/"));
-        return matches(RELATIVE_PATH, text).map(path -> file.resolveSibling(path).normalize());
+        return matches(RELATIVE_PATH, text)
+                .map(path -> file.resolveSibling(path).normalize());
     }
 
     private Stream<Path> checkedModules(Stream<String> names, boolean isTest) {
-        return names.filter(name -> !(isTest && name.equals(SIMULATED_ENVIRONMENT))).map(this::pathOf);
+        return names.filter(name -> !(isTest && name.equals(SIMULATED_ENVIRONMENT)))
+                .map(this::pathOf);
     }
 
     private List<Path> webSources(Path directory) throws IOException {
