@@ -10,12 +10,13 @@ import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.name.QuotaKind;
@@ -85,14 +86,14 @@ final class CopiesTest {
         cluster.until(() -> listed().number() == list.number());
     }
 
-    private Optional<Frame> heard(Consumer<Consumer<Optional<Frame>>> request) {
-        var heard = new ArrayList<Optional<Frame>>();
+    private Result heard(Consumer<Consumer<Result>> request) {
+        var heard = new ArrayList<Result>();
         request.accept(heard::add);
         cluster.until(() -> !heard.isEmpty());
         return heard.getFirst();
     }
 
-    private static List<String> bodies(QueuePage page) {
+    private static List<String> bodies(ConsoleRequest.ReadQueue.Page page) {
         return page.messages().stream()
                 .map(message -> TestClient.text(MessageCodec.body(message, 0)))
                 .toList();
@@ -192,23 +193,17 @@ final class CopiesTest {
         for (var wanted : List.of(
                 new QueuePage.Wanted(queue, new Start.Offset(1), false, 1),
                 new QueuePage.Wanted(queue, new Start.Time(Long.MAX_VALUE), true, 2))) {
-            var answer = heard(whenKnown -> requests.ask(
-                            NAMES.get(SHARD),
-                            RequestCode.READ_QUEUE,
-                            QueuePageHandler.request(wanted),
-                            Response.NO_BODY,
-                            without.config.own().broker(),
-                            whenKnown))
-                    .orElseThrow();
-            assertThat(answer.code()).as(answer.remark()).isZero();
-            var page = QueuePageHandler.read(answer);
+            var request = QueuePageHandler.request(wanted);
+            var result = heard(reply -> requests.submit(
+                    NAMES.get(SHARD), request, without.config.own().broker(), reply));
+            var page = request.outcome(result).value().orElseThrow();
             assertThat(bodies(page)).isEqualTo(wanted.isBackwards() ? List.of("third", "second") : List.of("second"));
             assertThat(page.next()).isEqualTo(wanted.isBackwards() ? 1 : 2);
             assertThat(page.isAtEnd()).isFalse();
         }
-        assertThat(heard(whenKnown -> requests.askMember(
-                        self, NAMES.get(SHARD), RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE, whenKnown)))
-                .isEmpty();
+        assertThat(heard(whenKnown ->
+                        requests.submitTo(self, NAMES.get(SHARD), new AdminRequest.BrokerRuntimeInfo(), whenKnown)))
+                .isInstanceOf(Result.Unknown.class);
     }
 
     @Test

@@ -7,19 +7,20 @@ import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePage.Start;
 import io.trijet.cluster.activity.Backlogs;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.ConsumeType;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupActivity;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
-import io.trijet.protocol.body.TopicProducers;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.index.QueueKey;
@@ -47,26 +48,15 @@ class OperatorRequestsTest {
         cluster.pass(Duration.ofSeconds(1));
     }
 
-    private Optional<String> runtimeInfo(int asker, int member) {
-        var heard = new ArrayList<Optional<Frame>>();
-        cluster.node(asker)
-                .broker()
-                .requests()
-                .askMember(
-                        new NodeId("n" + member),
-                        TestCluster.SHARD,
-                        RequestCode.GET_BROKER_RUNTIME_INFO,
-                        Fields.NONE,
-                        heard::add);
-        cluster.until(() -> !heard.isEmpty());
-        return heard.getFirst().map(answer -> TestClient.text(answer.body()));
+    private Optional<Map<String, String>> runtimeInfo(int asker, int member) {
+        return ask(asker, member, new AdminRequest.BrokerRuntimeInfo()).map(KvTable::table);
     }
 
     @Test
     void each_member_answers_for_itself_whoever_is_asked() {
         for (int asker = 0; asker < 3; asker++) {
-            assertThat(runtimeInfo(asker, 0).orElseThrow()).contains("\"brokerActive\":\"true\"");
-            assertThat(runtimeInfo(asker, 1).orElseThrow()).contains("\"brokerActive\":\"false\"");
+            assertThat(runtimeInfo(asker, 0).orElseThrow()).containsEntry("brokerActive", "true");
+            assertThat(runtimeInfo(asker, 1).orElseThrow()).containsEntry("brokerActive", "false");
         }
     }
 
@@ -127,7 +117,7 @@ class OperatorRequestsTest {
     @Test
     void the_producers_of_a_topic_are_listed_with_their_messages_to_that_topic() {
         new TestClient(cluster, cluster.node(0)).sendMessage("other", "m");
-        var listed = TopicProducers.fromJson(askLeader(RequestCode.GET_TOPIC_PRODUCERS, Fields.of("topic", "T")));
+        var listed = ask(1, 0, new ConsoleRequest.ProducersOfTopic("T")).orElseThrow();
 
         assertThat(listed.producers()).singleElement().satisfies(producer -> {
             assertThat(producer.host()).isEqualTo("10.0.1.1");
@@ -165,17 +155,20 @@ class OperatorRequestsTest {
         assertThat(client.ask(RequestCode.UPDATE_CONSUMER_OFFSET, commit).code())
                 .isZero();
         cluster.pass(Duration.ofSeconds(6));
-        var activity = GroupActivity.fromJson(askLeader(RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", "g")));
+        var activity = ask(1, 0, new ConsoleRequest.DescribeGroupActivity("g")).orElseThrow();
         return activity.queues().stream()
                 .mapToLong(GroupActivity.Queue::standsMillis)
                 .max()
                 .orElseThrow();
     }
 
-    private JsonValue askLeader(int code, Fields fields) {
-        var answers = new ArrayList<Optional<Frame>>();
-        cluster.node(1).broker().requests().askMember(new NodeId("n0"), TestCluster.SHARD, code, fields, answers::add);
-        cluster.until(() -> !answers.isEmpty());
-        return Json.read(answers.getFirst().orElseThrow().body());
+    private <T> Optional<T> ask(int asker, int member, OperatorCall<T> call) {
+        var results = new ArrayList<Result>();
+        cluster.node(asker)
+                .broker()
+                .requests()
+                .submitTo(new NodeId("n" + member), TestCluster.SHARD, call, results::add);
+        cluster.until(() -> !results.isEmpty());
+        return call.outcome(results.getFirst()).value();
     }
 }

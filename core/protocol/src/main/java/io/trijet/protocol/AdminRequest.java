@@ -24,10 +24,19 @@ import static io.trijet.protocol.access.Action.UPDATE;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.protocol.access.Resource;
+import io.trijet.protocol.body.Accounts;
+import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.DayTraffic;
+import io.trijet.protocol.body.HaStatus;
+import io.trijet.protocol.body.KvTable;
+import io.trijet.protocol.body.NameList;
+import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.message.StoredMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Requests from admin tools for messages, statistics, connected clients and the broker itself; the last ones are for
@@ -156,52 +165,6 @@ public sealed interface AdminRequest extends Request {
                     cluster(UPDATE)),
             command(to("READ_INDEX", 4003, MEMBERS, LEADER_OF_SAFE_TERM), (_, _) -> new ReadIndex(), cluster(UPDATE)),
             command(
-                    to("READ_QUEUE", 4021, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new ReadQueue(
-                            in.text("topic"),
-                            in.integer("queueId"),
-                            in.number("offset"),
-                            in.flag("isTime", false),
-                            in.flag("isBackwards", false),
-                            in.integer("count")),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_NODE_ACTIVITY", 4022, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new DescribeNodeActivity(in.number("startedMillis", 0), in.number("after", 0)),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_SHARD_TOTALS", 4023, MEMBERS, ANY_REPLICA),
-                    (_, _) -> new DescribeShardTotals(),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_GROUP_ACTIVITY", 4024, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new DescribeGroupActivity(in.text("group")),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_GROUP_MEMBERS", 4025, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new MembersOfGroup(in.text("group")),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_TOPIC_PRODUCERS", 4026, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new ProducersOfTopic(in.text("topic")),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_MESSAGE_PROGRESS", 4071, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new DescribeMessageProgress(
-                            in.text("group"),
-                            in.text("topic"),
-                            in.integer("queueId"),
-                            in.number("offset"),
-                            in.number("position", 0),
-                            in.number("dueMillis", 0)),
-                    cluster(UPDATE)),
-            command(
-                    to("GET_GROUP_ATTEMPTS", 4072, MEMBERS, ANY_REPLICA),
-                    (in, _) -> new DescribeAttempts(in.optionalText("groups")
-                            .map(names -> List.of(names.split(";", -1)))
-                            .orElse(List.of())),
-                    cluster(UPDATE)),
-            command(
                     to("CHANGE_NODES", 4004, MEMBERS, LEADER),
                     (in, _) -> new ChangeNodes(in.text("list")),
                     cluster(UPDATE)));
@@ -213,10 +176,27 @@ public sealed interface AdminRequest extends Request {
                 .toList();
     }
 
-    record ViewMessage(long physicalOffset, Optional<String> topic) implements AdminRequest, OfMessage {
+    record ViewMessage(long physicalOffset, Optional<String> topic)
+            implements AdminRequest, OfMessage, OperatorRequest<List<StoredMessage>> {
+        /// Starts the remark for a missing message. It is part of the protocol, which has no response code for that.
+        public static final String NO_MESSAGE = "there is no message at physical offset ";
+
         @Override
         public Set<Action> onTopic() {
             return Set.of(SUB, GET);
+        }
+
+        @Override
+        public WireForm<List<StoredMessage>> wire() {
+            var fields = Fields.builder().add("offset", physicalOffset);
+            topic.ifPresent(name -> fields.add("topic", name));
+            return WireForm.messages(RequestCode.VIEW_MESSAGE_BY_ID, fields.build());
+        }
+
+        @Override
+        public CallOutcome<List<StoredMessage>> outcome(Result result) {
+            boolean isAbsent = String.valueOf(result.remark()).startsWith(NO_MESSAGE);
+            return isAbsent ? new CallOutcome.Done<>(List.of()) : wire().decode(result);
         }
     }
 
@@ -229,19 +209,71 @@ public sealed interface AdminRequest extends Request {
             long endTimestamp,
             Optional<String> indexType,
             boolean isUniqueKey)
-            implements AdminRequest {}
+            implements AdminRequest, OperatorRequest<List<StoredMessage>> {
+        @Override
+        public WireForm<List<StoredMessage>> wire() {
+            var fields = Fields.builder()
+                    .add("topic", topic)
+                    .add("key", key)
+                    .add("maxNum", maxMessages)
+                    .add("beginTimestamp", beginTimestamp)
+                    .add("endTimestamp", endTimestamp)
+                    .add("_UNIQUE_KEY_QUERY", isUniqueKey);
+            indexType.ifPresent(type -> fields.add("indexType", type));
+            return WireForm.messages(RequestCode.QUERY_MESSAGE, fields.build());
+        }
 
-    record DescribeTopicStats(String topic) implements AdminRequest {}
+        @Override
+        public CallOutcome<List<StoredMessage>> outcome(Result result) {
+            boolean isAbsent = result.code() == ResponseCode.QUERY_NOT_FOUND;
+            return isAbsent ? new CallOutcome.Done<>(List.of()) : wire().decode(result);
+        }
+
+        /// Returns a query for the newest messages with this key or unique key, of any age.
+        public static QueryMessage byKey(String topic, String key, int maxMessages) {
+            return new QueryMessage(topic, key, maxMessages, 0, Long.MAX_VALUE, Optional.empty(), false);
+        }
+    }
+
+    record DescribeTopicStats(String topic) implements AdminRequest, OperatorRequest<TopicStats> {
+        @Override
+        public WireForm<TopicStats> wire() {
+            return WireForm.json(RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic), TopicStats::fromJson);
+        }
+
+        @Override
+        public CallOutcome<TopicStats> outcome(Result result) {
+            boolean isAbsent = result.code() == ResponseCode.TOPIC_NOT_EXIST;
+            return isAbsent ? new CallOutcome.Done<>(new TopicStats(new TreeMap<>(), 0)) : wire().decode(result);
+        }
+    }
 
     /// Without a topic: all topics of the group.
-    record DescribeConsumeStats(String group, List<String> topics) implements AdminRequest {
+    record DescribeConsumeStats(String group, List<String> topics)
+            implements AdminRequest, OperatorRequest<ConsumeStats> {
         public DescribeConsumeStats {
             topics = List.copyOf(topics);
+        }
+
+        @Override
+        public WireForm<ConsumeStats> wire() {
+            var fields = Fields.builder().add("consumerGroup", group);
+            if (!topics.isEmpty()) fields.add(topics.size() == 1 ? "topic" : "topicList", String.join(";", topics));
+            return WireForm.json(RequestCode.GET_CONSUME_STATS, fields.build(), ConsumeStats::fromJson);
         }
     }
 
     /// Answered with the `Accounts` of a group, of a topic, or of a group in a topic.
-    record DescribeAccounts(Optional<String> group, Optional<String> topic) implements AdminRequest {}
+    record DescribeAccounts(Optional<String> group, Optional<String> topic)
+            implements AdminRequest, OperatorRequest<Accounts> {
+        @Override
+        public WireForm<Accounts> wire() {
+            var fields = Fields.builder();
+            group.ifPresent(name -> fields.add("consumerGroup", name));
+            topic.ifPresent(name -> fields.add("topic", name));
+            return WireForm.json(RequestCode.GET_ACCOUNTS, fields.build(), Accounts::fromJson);
+        }
+    }
 
     /// The progress of all groups. `orderedOnly`: only in ordered topics.
     record DescribeAllConsumeStats(boolean orderedOnly) implements AdminRequest {}
@@ -265,7 +297,15 @@ public sealed interface AdminRequest extends Request {
 
     record AllProducers() implements AdminRequest {}
 
-    record GroupsOfTopic(String topic) implements AdminRequest {}
+    record GroupsOfTopic(String topic) implements AdminRequest, OperatorRequest<List<String>> {
+        @Override
+        public WireForm<List<String>> wire() {
+            return WireForm.json(
+                    RequestCode.QUERY_TOPIC_CONSUME_BY_WHO,
+                    Fields.of("topic", topic),
+                    json -> NameList.fromJson("groupList", json).names());
+        }
+    }
 
     record TopicsOfGroup(String group) implements AdminRequest {}
 
@@ -296,52 +336,42 @@ public sealed interface AdminRequest extends Request {
     }
 
     /// Answered with a `DayTraffic`.
-    record DescribeDayTraffic() implements AdminRequest {}
+    record DescribeDayTraffic() implements AdminRequest, OperatorRequest<DayTraffic> {
+        @Override
+        public WireForm<DayTraffic> wire() {
+            return WireForm.json(RequestCode.GET_DAY_TRAFFIC, Fields.NONE, DayTraffic::fromJson);
+        }
+    }
 
-    /// Answered with a `NodeActivity`. The asker has the events up to number `after` of the process that started then.
-    /// With a negative `after` it wants none.
-    record DescribeNodeActivity(long startedMillis, long after) implements AdminRequest {}
-
-    /// Answered with `ShardTotals`.
-    record DescribeShardTotals() implements AdminRequest {}
-
-    /// Answered with a `GroupActivity`.
-    record DescribeGroupActivity(String group) implements AdminRequest {}
-
-    /// Answered with a `MessageProgress`. A half message is identified by its `position`, and a delayed one also by
-    /// `dueMillis`.
-    record DescribeMessageProgress(
-            String group, String topic, int queueId, long queueOffset, long position, long dueMillis)
-            implements AdminRequest {}
-
-    /// Answered with `GroupAttempts`: of these groups or, if there are none, of those that only fail.
-    record DescribeAttempts(List<String> groups) implements AdminRequest {}
-
-    /// Answered with `GroupMembers`.
-    record MembersOfGroup(String group) implements AdminRequest {}
-
-    /// Answered with `TopicProducers`.
-    record ProducersOfTopic(String topic) implements AdminRequest {}
-
-    record BrokerRuntimeInfo() implements AdminRequest {}
+    record BrokerRuntimeInfo() implements AdminRequest, OperatorRequest<KvTable> {
+        @Override
+        public WireForm<KvTable> wire() {
+            return WireForm.json(RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE, KvTable::fromJson);
+        }
+    }
 
     record BrokerConfig() implements AdminRequest {}
 
     record BrokerStatsOf(String name, String key) implements AdminRequest {}
 
-    record DescribeHaStatus() implements AdminRequest {}
+    record DescribeHaStatus() implements AdminRequest, OperatorRequest<List<HaStatus.Replica>> {
+        @Override
+        public WireForm<List<HaStatus.Replica>> wire() {
+            return WireForm.json(RequestCode.GET_BROKER_HA_STATUS, Fields.NONE, HaStatus::replicasFromJson);
+        }
+    }
 
     record FinishUpgrade() implements AdminRequest {}
 
     record TransferLeader(String to) implements AdminRequest {}
 
     /// Sets the nodes of the cluster (`NodeList`). The list is numbered, so that a stale one is rejected.
-    record ChangeNodes(String list) implements AdminRequest {}
-
-    /// Messages from an offset on, or from the time that `start` is then, or those before it from the newest on:
-    /// for operators of a node that does not keep them. Answered with a `QueuePage`.
-    record ReadQueue(String topic, int queueId, long start, boolean isTime, boolean isBackwards, int maxMessages)
-            implements AdminRequest {}
+    record ChangeNodes(String list) implements AdminRequest, OperatorRequest<CallOutcome.Applied> {
+        @Override
+        public WireForm<CallOutcome.Applied> wire() {
+            return WireForm.change(RequestCode.CHANGE_NODES, Fields.of("list", list), Response.NO_BODY);
+        }
+    }
 
     /// How far the group is safe (Raft: read index).
     record ReadIndex() implements AdminRequest {}

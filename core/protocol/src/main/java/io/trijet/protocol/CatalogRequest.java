@@ -206,8 +206,15 @@ public sealed interface CatalogRequest extends Request {
 
     /// With `onlyConsumeEnable` an existing group is paused or resumed, and keeps its other settings. A node of a
     /// released version ignores that field and stores the whole configuration.
-    record CreateGroup(GroupConfig group, boolean onlyConsumeEnable) implements CatalogRequest {
+    record CreateGroup(GroupConfig group, boolean onlyConsumeEnable)
+            implements CatalogRequest, OperatorRequest<CallOutcome.Applied> {
         public static final String ONLY_CONSUME_ENABLE = "trijetOnlyConsumeEnable";
+
+        @Override
+        public WireForm<CallOutcome.Applied> wire() {
+            var fields = Fields.builder().add(ONLY_CONSUME_ENABLE, onlyConsumeEnable);
+            return WireForm.change(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, fields.build(), group.encode());
+        }
     }
 
     /// `ifMissing`: they are created as by their first consumer, so only their names and `orderly` count.
@@ -228,7 +235,18 @@ public sealed interface CatalogRequest extends Request {
 
     /// Without `queueId`: all queues. Without `offset`: by timestamp, where -1 means the end.
     record ResetOffset(String topic, String group, long timestamp, OptionalInt queueId, Optional<Long> offset)
-            implements CatalogRequest {}
+            implements CatalogRequest, OperatorRequest<CallOutcome.Applied> {
+        @Override
+        public WireForm<CallOutcome.Applied> wire() {
+            var fields = Fields.builder()
+                    .add("topic", topic)
+                    .add("group", group)
+                    .add("timestamp", timestamp)
+                    .add("queueId", queueId.orElse(-1))
+                    .add("offset", offset.orElse(-1L));
+            return WireForm.change(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields.build(), Response.NO_BODY);
+        }
+    }
 
     /// `ownBrokers`: without those of other clusters that are registered here.
     record RouteOfTopic(String topic, boolean ownBrokers) implements CatalogRequest, Encodable {}

@@ -15,6 +15,7 @@ final class CommandTable {
                     CatalogRequest.COMMANDS,
                     RegistrationRequest.COMMANDS,
                     AdminRequest.COMMANDS,
+                    ConsoleRequest.COMMANDS,
                     UserRequest.COMMANDS,
                     TransactionRequest.COMMANDS,
                     List.of(PushToClient.COMMAND),

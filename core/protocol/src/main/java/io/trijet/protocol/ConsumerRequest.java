@@ -128,11 +128,28 @@ public sealed interface ConsumerRequest extends Request {
     record UpdateConsumerOffset(String group, String topic, int queueId, long queueOffset) implements ConsumerRequest {}
 
     /// `upper` selects the last message at or before the time, instead of the first at or after it.
-    record SearchOffset(String topic, int queueId, long timestamp, boolean upper) implements ConsumerRequest {}
+    record SearchOffset(String topic, int queueId, long timestamp, boolean upper)
+            implements ConsumerRequest, OperatorRequest<Long> {
+        @Override
+        public WireForm<Long> wire() {
+            var fields = Fields.builder()
+                    .add("topic", topic)
+                    .add("queueId", queueId)
+                    .add("timestamp", timestamp)
+                    .add("boundaryType", upper ? "UPPER" : "LOWER");
+            return WireForm.offset(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, fields.build());
+        }
+    }
 
     record MaxOffset(String topic, int queueId) implements ConsumerRequest {}
 
-    record MinOffset(String topic, int queueId) implements ConsumerRequest {}
+    record MinOffset(String topic, int queueId) implements ConsumerRequest, OperatorRequest<Long> {
+        @Override
+        public WireForm<Long> wire() {
+            var fields = Fields.builder().add("topic", topic).add("queueId", queueId);
+            return WireForm.offset(RequestCode.GET_MIN_OFFSET, fields.build());
+        }
+    }
 
     record EarliestStoreTime(String topic, int queueId) implements ConsumerRequest {}
 

@@ -123,7 +123,8 @@ public interface Request {
 
     /// Can enter a node as a value, without a frame. `RequestEncoder` makes one if it has to be forwarded.
     sealed interface Encodable extends Request
-            permits Send,
+            permits OperatorRequest,
+                    Send,
                     EndTransaction,
                     RecallMessage,
                     Pop,

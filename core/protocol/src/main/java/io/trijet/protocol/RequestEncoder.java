@@ -11,6 +11,7 @@ public final class RequestEncoder {
     public static Command command(Request.Encodable request) {
         int code = switch (request) {
             case Request.Send _ -> RequestCode.SEND_MESSAGE_V2;
+            case OperatorRequest<?> operator -> operator.wire().code();
             case Request.EndTransaction _ -> RequestCode.END_TRANSACTION;
             case Request.RecallMessage _ -> RequestCode.RECALL_MESSAGE;
             case Request.Pop _ -> RequestCode.POP_MESSAGE;
@@ -26,12 +27,22 @@ public final class RequestEncoder {
     }
 
     public static Frame frame(Request.Encodable request) {
-        var fields = Fields.builder();
+        return frame(request, Fields.NONE);
+    }
+
+    /// Encodes the request with the additional fields of `OperatorCall.header`.
+    public static Frame frame(Request.Encodable request, Fields header) {
+        var fields = Fields.builder().addAll(header);
         var body = Response.NO_BODY;
         switch (request) {
             case Request.Send send -> {
                 SendCodec.encode(send, fields);
                 body = send.body();
+            }
+            case OperatorRequest<?> operator -> {
+                var wire = operator.wire();
+                fields.addAll(wire.fields());
+                body = wire.body();
             }
             case Request.EndTransaction end -> encode(end, fields);
             case Request.RecallMessage(var topic, var handle) ->

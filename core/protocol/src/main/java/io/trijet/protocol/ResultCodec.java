@@ -157,7 +157,7 @@ public final class ResultCodec {
                 response.fields().optionalText(QueueSet.ORIGINAL_FIELD).flatMap(QueueSet::parse));
     }
 
-    private static List<MemorySegment> split(MemorySegment body) {
+    static List<MemorySegment> split(MemorySegment body) {
         var messages = new ArrayList<MemorySegment>();
         for (long at = 0; at < body.byteSize(); at += messages.getLast().byteSize()) {
             MessageCodec.check(body, at);

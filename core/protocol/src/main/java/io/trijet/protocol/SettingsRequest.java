@@ -62,7 +62,14 @@ public sealed interface SettingsRequest extends Request {
                         "'" + text + "' is not a valid scope: expected " + SettingScope.FORMS));
     }
 
-    record ChangeSettings(SettingScope scope, SettingsChange change) implements SettingsRequest {}
+    record ChangeSettings(SettingScope scope, SettingsChange change)
+            implements SettingsRequest, OperatorRequest<CallOutcome.Applied> {
+        @Override
+        public WireForm<CallOutcome.Applied> wire() {
+            return WireForm.change(
+                    RequestCode.CHANGE_SETTINGS_FOR_OPERATOR, Fields.of("scope", scope.toString()), change.encode());
+        }
+    }
 
     /// Lines of `key=value` (RocketMQ: `updateBrokerConfig`).
     record UpdateBrokerConfig(String properties) implements SettingsRequest {}

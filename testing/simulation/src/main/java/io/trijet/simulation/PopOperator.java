@@ -6,6 +6,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageCodec;
@@ -87,11 +88,10 @@ final class PopOperator extends SimulatedApplication {
             return;
         }
         var letter = MessageCodec.decode(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)), 0);
-        var fields = Fields.builder()
-                .addAll(Redrive.fields(
-                        PopGroup.IMPATIENT.named(), letter.offsetMessageId(), letter, letter.physicalOffset()))
-                .add("bname", broker);
-        var redrive = ask(RequestCode.SEND_MESSAGE, fields.build(), letter.body());
+        var call = new Redrive(PopGroup.IMPATIENT.named(), letter.offsetMessageId(), letter, letter.physicalOffset());
+        var header = Fields.builder().addAll(call.header()).add("n", broker).build();
+        var frame = RequestEncoder.frame(call.content(), header);
+        var redrive = ask(frame.code(), frame.fields(), frame.body());
         // A second operator does the same, at once or when another node may lead.
         world.after(chance.nextBoolean() ? 0 : chance.nextLong(TIMEOUT_NANOS), () -> {
             if (!hasEnded()) router.leader(broker).ifPresent(next -> caller.ask(next, redrive, _ -> {}));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
@@ -73,8 +74,7 @@ final class QuotaDrill implements Drill {
     }
 
     private void checkReported(SimulatedMember node) {
-        var activity = NodeActivity.fromJson(
-                stage.askAsConsole(node, queue.broker(), RequestCode.GET_NODE_ACTIVITY, Fields.NONE));
+        var activity = stage.askAsConsole(node, queue.broker(), new ConsoleRequest.DescribeNodeActivity(0, 0));
         var expected = Set.of("topic:" + queue.topic(), "group:" + GROUP);
         var shown = activity.throttled().stream().map(NodeActivity.Throttled::who);
         stage.expect("the console shows who is throttled", shown.collect(Collectors.toSet()), expected);

@@ -4,7 +4,7 @@ package io.trijet.simulation;
 import io.trijet.broker.retry.RedriveHistory;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
+import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.Account;
 import io.trijet.protocol.body.SettingsChange;
@@ -110,15 +110,14 @@ final class RetentionEpisodes {
         var history = new RedriveHistory(
                 subscriber.group, letter.offsetMessageId(), letter.properties().get(PropertyNames.UNIQUE_KEY));
         for (var query : history.queries()) {
-            var found = applications
-                    .operator()
-                    .call(queue.broker(), ClientRequests.of(RequestCode.QUERY_MESSAGE, query, Response.NO_BODY));
+            var found = applications.operator().call(queue.broker(), ClientRequests.of(query));
             if (found.code() != ResponseCode.SUCCESS && found.code() != ResponseCode.QUERY_NOT_FOUND) return false;
             ClientRequests.messages(found).forEach(history::add);
         }
         if (!history.timesMillis().isEmpty()) return false;
-        var fields = history.redrive(letter);
-        var ask = ClientRequests.of(RequestCode.SEND_MESSAGE, fields, letter.body());
+        var redrive = history.redrive(letter);
+        var frame = RequestEncoder.frame(redrive.content(), redrive.header());
+        var ask = ClientRequests.of(frame.code(), frame.fields(), frame.body());
         // The consumer must not be faster than the response.
         subscriber.isStalled(true);
         boolean isAccepted = applications.operator().call(queue.broker(), ask).code() == ResponseCode.SUCCESS;

@@ -4,18 +4,14 @@ package io.trijet.simulation;
 import io.trijet.environment.Metric;
 import io.trijet.environment.NodeId;
 import io.trijet.grpc.wire.Code;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -130,17 +126,11 @@ final class ScenarioCluster {
     }
 
     /// Lets the console of any node ask a member about its replica.
-    JsonValue askAsConsole(SimulatedMember member, String shard, int code, Fields fields) {
+    <T> T askAsConsole(SimulatedMember member, String shard, OperatorCall<T> call) {
         var requests = any(cluster.members()).broker().orElseThrow().requests();
-        Optional<JsonValue> body = result(then -> requests.askMember(
-                member.id(),
-                shard,
-                code,
-                fields,
-                response -> then.accept(response.filter(frame -> frame.code() == ResponseCode.SUCCESS)
-                        .map(frame -> Json.read(frame.body())))));
-        require("a member answers the console", body.isPresent(), "no result of request " + code);
-        return body.orElseThrow();
+        var outcome = call.outcome(result(then -> requests.submitTo(member.id(), shard, call, then)));
+        require("a member answers the console", outcome.value().isPresent(), "no result of " + call);
+        return outcome.value().orElseThrow();
     }
 
     /// Starts an asynchronous operation, and waits for its first result.

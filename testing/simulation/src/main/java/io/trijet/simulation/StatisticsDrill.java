@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.protocol.Fields;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.DayTraffic;
-import io.trijet.protocol.body.GroupActivity;
-import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.MessageQueue;
-import io.trijet.protocol.body.ShardTotals;
 import io.trijet.protocol.body.TopicProducers;
 import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.simulation.checker.QueueId;
 import java.util.List;
 import java.util.Objects;
@@ -85,10 +83,8 @@ final class StatisticsDrill implements Drill {
     }
 
     private long messagesIn(SimulatedMember node) {
-        long count =
-                ShardTotals.fromJson(ask(node, RequestCode.GET_SHARD_TOTALS)).messagesIn();
-        var runtime =
-                KvTable.fromJson(ask(node, RequestCode.GET_BROKER_RUNTIME_INFO)).table();
+        long count = ask(node, new ConsoleRequest.DescribeShardTotals()).messagesIn();
+        var runtime = ask(node, new AdminRequest.BrokerRuntimeInfo()).table();
         stage.expect(
                 "mqadmin and the console agree",
                 runtime.getOrDefault("putMessageTimesTotal", ""),
@@ -113,27 +109,26 @@ final class StatisticsDrill implements Drill {
     }
 
     private long produced(SimulatedMember node) {
-        return TopicProducers.fromJson(ask(node, RequestCode.GET_TOPIC_PRODUCERS, "topic", TOPIC)).producers().stream()
+        return ask(node, new ConsoleRequest.ProducersOfTopic(TOPIC)).producers().stream()
                 .mapToLong(TopicProducers.Producer::messages)
                 .sum();
     }
 
     private long dayTraffic(SimulatedMember node) {
-        return DayTraffic.fromJson(ask(node, RequestCode.GET_DAY_TRAFFIC)).topics().stream()
+        return ask(node, new AdminRequest.DescribeDayTraffic()).topics().stream()
                 .filter(row -> row.name().equals(TOPIC))
                 .mapToLong(DayTraffic.Row::messages)
                 .sum();
     }
 
     private void checkReader() {
-        long readerCount = sum(node ->
-                GroupActivity.fromJson(ask(node, RequestCode.GET_GROUP_ACTIVITY, "group", GROUP)).queues().stream()
-                        .filter(row -> !row.reader().isEmpty())
-                        .count());
+        long readerCount = sum(node -> ask(node, new ConsoleRequest.DescribeGroupActivity(GROUP)).queues().stream()
+                .filter(row -> !row.reader().isEmpty())
+                .count());
         stage.expect("a queue's reader is reported", readerCount, 1L);
     }
 
-    private JsonValue ask(SimulatedMember node, int code, String... namesAndValues) {
-        return stage.askAsConsole(node, queue.broker(), code, Fields.of(namesAndValues));
+    private <T> T ask(SimulatedMember node, OperatorCall<T> call) {
+        return stage.askAsConsole(node, queue.broker(), call);
     }
 }

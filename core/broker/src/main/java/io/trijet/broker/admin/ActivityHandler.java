@@ -5,7 +5,7 @@ import io.trijet.cluster.activity.Backlogs;
 import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.dispatch.client.SharedMemberships;
 import io.trijet.dispatch.quota.QuotaViolations;
-import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.GroupActivity;
 import io.trijet.protocol.body.JsonBody;
@@ -52,13 +52,14 @@ public final class ActivityHandler implements Feature {
 
     @Override
     public void install(RequestHandlers handlers) {
-        handlers.on(AdminRequest.DescribeNodeActivity.class, (request, exchange) -> answer(ofNode(request), exchange));
-        handlers.on(AdminRequest.DescribeShardTotals.class, (_, exchange) -> answer(totals(), exchange));
         handlers.on(
-                AdminRequest.DescribeGroupActivity.class,
+                ConsoleRequest.DescribeNodeActivity.class, (request, exchange) -> answer(ofNode(request), exchange));
+        handlers.on(ConsoleRequest.DescribeShardTotals.class, (_, exchange) -> answer(totals(), exchange));
+        handlers.on(
+                ConsoleRequest.DescribeGroupActivity.class,
                 (request, exchange) -> answer(ofGroup(request.group()), exchange));
         handlers.on(
-                AdminRequest.ProducersOfTopic.class,
+                ConsoleRequest.ProducersOfTopic.class,
                 (request, exchange) -> answer(replica.traffic.statistics().producersOf(request.topic()), exchange));
     }
 
@@ -66,7 +67,7 @@ public final class ActivityHandler implements Feature {
         exchange.answer(Response.ok(body.encode()));
     }
 
-    private NodeActivity ofNode(AdminRequest.DescribeNodeActivity request) {
+    private NodeActivity ofNode(ConsoleRequest.DescribeNodeActivity request) {
         var events = node.events;
         return new NodeActivity(
                 events.startedMillis(),

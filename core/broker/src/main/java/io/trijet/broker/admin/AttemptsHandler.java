@@ -2,7 +2,7 @@
 package io.trijet.broker.admin;
 
 import io.trijet.dispatch.client.SharedMemberships;
-import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.GroupAttempts;
 import io.trijet.protocol.name.Names;
@@ -26,7 +26,7 @@ public record AttemptsHandler(TrafficStatistics statistics, StateMachine machine
     @Override
     public void install(RequestHandlers handlers) {
         handlers.on(
-                AdminRequest.DescribeAttempts.class,
+                ConsoleRequest.DescribeAttempts.class,
                 (request, exchange) ->
                         exchange.answer(Response.ok(of(request.groups()).encode())));
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.MessageProgress;
 import io.trijet.protocol.body.MessageProgress.Stage;
@@ -28,11 +28,11 @@ public record MessageProgressHandler(
     @Override
     public void install(RequestHandlers handlers) {
         handlers.on(
-                AdminRequest.DescribeMessageProgress.class,
+                ConsoleRequest.DescribeMessageProgress.class,
                 (request, exchange) -> exchange.answer(Response.ok(of(request).encode())));
     }
 
-    private MessageProgress of(AdminRequest.DescribeMessageProgress request) {
+    private MessageProgress of(ConsoleRequest.DescribeMessageProgress request) {
         var queue = new QueueKey(request.topic(), request.queueId());
         if (request.topic().equals(Names.HALF_TOPIC) || queue.equals(HalfMessages.VERDICTS))
             return waitingIf(transactions.undecided(request.position()) != null);

@@ -7,6 +7,7 @@ import io.trijet.dispatch.client.ClusterClients;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.ConsumerRequest;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -48,7 +49,7 @@ public final class ClientQueries implements Feature {
                 (request, exchange) -> peers.whenKnown(exchange, () -> ids(request, exchange)));
         handlers.on(AdminRequest.ConsumerConnectionsOf.class, this::consumers);
         handlers.on(
-                AdminRequest.MembersOfGroup.class,
+                ConsoleRequest.MembersOfGroup.class,
                 (request, exchange) -> peers.whenKnown(exchange, () -> members(request.group(), exchange)));
         handlers.on(AdminRequest.ProducerConnectionsOf.class, this::producers);
         handlers.on(AdminRequest.AllProducers.class, (request, exchange) -> allProducers(exchange));

@@ -3,7 +3,7 @@ package io.trijet.broker.retry;
 
 import io.trijet.broker.send.RedriveGuard;
 import io.trijet.broker.send.RedriveMark;
-import io.trijet.protocol.Fields;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
@@ -33,22 +33,16 @@ public final class RedriveHistory {
         knownUntil = MessageId.parse(letterId).physicalOffset();
     }
 
-    /// The fields of the `QUERY_MESSAGE` requests. If one fails, the history is unknown and nothing may be redriven.
-    public List<Fields> queries() {
+    /// Returns the `QUERY_MESSAGE` requests. If one fails, the history is unknown and nothing may be redriven.
+    public List<AdminRequest.QueryMessage> queries() {
         var marks = query(Names.REDRIVE_TOPIC, RedriveMark.key(group, letterId));
         return uniqueKey
                 .map(key -> List.of(query(Names.retryTopic(group), key), marks))
                 .orElse(List.of(marks));
     }
 
-    private static Fields query(String topic, String key) {
-        return Fields.builder()
-                .add("topic", topic)
-                .add("key", key)
-                .add("maxNum", MAX_FOUND)
-                .add("beginTimestamp", 0)
-                .add("endTimestamp", Long.MAX_VALUE)
-                .build();
+    private static AdminRequest.QueryMessage query(String topic, String key) {
+        return AdminRequest.QueryMessage.byKey(topic, key, MAX_FOUND);
     }
 
     /// Adds a message that a query has found.
@@ -67,8 +61,8 @@ public final class RedriveHistory {
         return List.copyOf(redrives.descendingMap().values());
     }
 
-    /// The fields of the send that redrives the dead letter. The leader rejects it if this history is outdated.
-    public Fields redrive(StoredMessage letter) {
-        return Redrive.fields(group, letterId, letter, knownUntil);
+    /// Returns the send that redrives the dead letter. The leader rejects it if this history is outdated.
+    public Redrive redrive(StoredMessage letter) {
+        return new Redrive(group, letterId, letter, knownUntil);
     }
 }

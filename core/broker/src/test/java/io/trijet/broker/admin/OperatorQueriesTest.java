@@ -10,12 +10,13 @@ import io.trijet.broker.ClientLine;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.log.QueuePlace;
 import io.trijet.environment.MemoryShare;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.body.GroupActivity;
-import io.trijet.protocol.body.GroupMembers;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
@@ -24,7 +25,6 @@ import io.trijet.protocol.message.TagHash;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -212,22 +212,21 @@ final class OperatorQueriesTest {
                 .containsExactly("c1@" + consumer.remote().host());
     }
 
-    private JsonObject askForConsole(int code) {
-        var answers = new ArrayList<Optional<Frame>>();
+    private <T> T askForConsole(OperatorCall<T> call) {
+        var results = new ArrayList<Result>();
         world.leader()
                 .broker()
                 .requests()
-                .askMember(
-                        world.leader().machine.id(), ConsumerWorld.SHARD, code, Fields.of("group", "g"), answers::add);
+                .submitTo(world.leader().machine.id(), ConsumerWorld.SHARD, call, results::add);
         world.settle();
-        return Json.readObject(answers.getFirst().orElseThrow().body());
+        return call.outcome(results.getFirst()).value().orElseThrow();
     }
 
     @Test
     void each_member_of_a_group_is_listed_with_its_own_subscription() {
         world.heartbeat(world.leader(), world.connect(), "c2", "g", "T", "b");
 
-        var found = GroupMembers.fromJson(askForConsole(RequestCode.GET_GROUP_MEMBERS));
+        var found = askForConsole(new ConsoleRequest.MembersOfGroup("g"));
 
         assertThat(found.members())
                 .extracting(each -> each.connection().clientId() + ":"
@@ -237,7 +236,7 @@ final class OperatorQueriesTest {
 
     @Test
     void a_queue_names_the_consumer_that_pulled_it_last() {
-        var activity = GroupActivity.fromJson(askForConsole(RequestCode.GET_GROUP_ACTIVITY));
+        var activity = askForConsole(new ConsoleRequest.DescribeGroupActivity("g"));
 
         assertThat(activity.queues())
                 .filteredOn(queue -> queue.topic().equals("T"))

@@ -5,23 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.cluster.activity.Backlogs;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.body.GroupActivity;
-import io.trijet.protocol.body.GroupAttempts;
 import io.trijet.protocol.body.GroupAttempts.Counts;
 import io.trijet.protocol.body.MessageProgress;
 import io.trijet.protocol.body.MessageProgress.Stage;
-import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Names;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -36,29 +35,22 @@ final class AttemptsTest {
         for (int i = 0; i < 3; i++) world.send("T", 0, "m" + i);
     }
 
-    private JsonValue ask(int code, Fields fields) {
-        var answers = new ArrayList<Optional<Frame>>();
+    private <T> T ask(OperatorCall<T> call) {
+        var results = new ArrayList<Result>();
         world.leader()
                 .broker()
                 .requests()
-                .askMember(world.leader().machine.id(), ConsumerWorld.SHARD, code, fields, answers::add);
+                .submitTo(world.leader().machine.id(), ConsumerWorld.SHARD, call, results::add);
         world.world.runFor(10 * ConsumerWorld.MILLI);
-        return Json.read(answers.getFirst().orElseThrow().body());
+        return call.outcome(results.getFirst()).value().orElseThrow();
     }
 
-    private Map<String, Counts> attempts(String... fields) {
-        return GroupAttempts.fromJson(ask(RequestCode.GET_GROUP_ATTEMPTS, Fields.of(fields)))
-                .byGroup();
+    private Map<String, Counts> attempts(String... groups) {
+        return ask(new ConsoleRequest.DescribeAttempts(List.of(groups))).byGroup();
     }
 
-    private MessageProgress progress(String topic, long offset, String... more) {
-        var fields = Fields.builder()
-                .add("group", "g")
-                .add("topic", topic)
-                .add("queueId", 0)
-                .add("offset", offset)
-                .addAll(Fields.of(more));
-        return MessageProgress.fromJson(ask(RequestCode.GET_MESSAGE_PROGRESS, fields.build()));
+    private MessageProgress progress(String topic, long offset) {
+        return ask(new ConsoleRequest.DescribeMessageProgress("g", topic, 0, offset, 0, 0));
     }
 
     @Test
@@ -71,8 +63,7 @@ final class AttemptsTest {
 
         client.acknowledgeAll(again);
         assertThat(attempts()).isEmpty();
-        assertThat(attempts("groups", "g;idle").values().stream().reduce(Counts::plus))
-                .contains(new Counts(6, 3));
+        assertThat(attempts("g", "idle").values().stream().reduce(Counts::plus)).contains(new Counts(6, 3));
     }
 
     @Test
@@ -122,21 +113,21 @@ final class AttemptsTest {
     }
 
     private boolean isHeld() {
-        return GroupActivity.fromJson(ask(RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", "g"))).queues().stream()
+        return ask(new ConsoleRequest.DescribeGroupActivity("g")).queues().stream()
                 .anyMatch(GroupActivity.Queue::isHeld);
     }
 
     @Test
     void a_delayed_message_waits_until_it_is_due() {
-        var due = Long.toString(world.leader().machine.clock().wallMillis() + 5_000);
+        long due = world.leader().machine.clock().wallMillis() + 5_000;
         var sent = world.send("T", 0, "later", "TIMER_DELIVER_MS\u0001" + due + "\u0002");
         long position = MessageId.parse(Objects.requireNonNull(sent.fields().get("msgId")))
                 .position();
-        String[] timer = {"position", Long.toString(position), "dueMillis", due};
+        var timer = new ConsoleRequest.DescribeMessageProgress("g", Names.TIMER_TOPIC, 0, 0, position, due);
         world.settle();
 
-        assertThat(progress(Names.TIMER_TOPIC, 0, timer).stage()).isEqualTo(Stage.WAITING);
+        assertThat(ask(timer).stage()).isEqualTo(Stage.WAITING);
         world.world.runFor(6 * ConsumerWorld.SECOND);
-        assertThat(progress(Names.TIMER_TOPIC, 0, timer).stage()).isEqualTo(Stage.PASSED);
+        assertThat(ask(timer).stage()).isEqualTo(Stage.PASSED);
     }
 }

@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.retry.Redrive;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
@@ -57,9 +59,14 @@ final class RedriveTest {
         assertThat(redrive(letter, letter.physicalOffset())).isZero();
     }
 
+    private static Fields fields(StoredMessage letter, long knownUntil) {
+        var redrive = new Redrive("g", letter.offsetMessageId(), letter, knownUntil);
+        return RequestEncoder.frame(redrive.content(), redrive.header()).fields();
+    }
+
     private int redrive(StoredMessage letter, long knownUntil) {
-        var fields = Redrive.fields("g", letter.offsetMessageId(), letter, knownUntil);
-        return world.ask(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body())
+        var fields = fields(letter, knownUntil);
+        return world.ask(world.leader(), world.connect(), RequestCode.SEND_MESSAGE_V2, fields, letter.body())
                 .code();
     }
 
@@ -84,9 +91,9 @@ final class RedriveTest {
     void two_requests_at_once_store_one_copy() {
         deadLetter("T", "a");
         var letter = pull("%DLQ%g").getFirst();
-        var fields = Redrive.fields("g", letter.offsetMessageId(), letter, letter.physicalOffset());
+        var fields = fields(letter, letter.physicalOffset());
         for (int i = 0; i < 2; i++)
-            world.post(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body());
+            world.post(world.leader(), world.connect(), RequestCode.SEND_MESSAGE_V2, fields, letter.body());
         world.settle();
 
         assertThat(pull(RETRIES)).hasSize(1);

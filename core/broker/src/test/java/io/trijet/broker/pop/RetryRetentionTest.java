@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.retry.RedriveHistory;
 import io.trijet.broker.timer.SmallLog;
+import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.RequestEncoder;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.message.PropertyNames;
@@ -79,7 +82,11 @@ final class RetryRetentionTest {
         var history = new RedriveHistory(
                 "g", letter.offsetMessageId(), letter.properties().get(PropertyNames.UNIQUE_KEY));
         for (var query : history.queries()) {
-            var answer = world.ask(world.leader(), world.connect(), RequestCode.QUERY_MESSAGE, query);
+            var answer = world.ask(
+                    world.leader(),
+                    world.connect(),
+                    RequestCode.QUERY_MESSAGE,
+                    query.wire().fields());
             assertThat(answer.code()).isIn(ResponseCode.SUCCESS, ResponseCode.QUERY_NOT_FOUND);
             ConsumerWorld.messages(answer).forEach(history::add);
         }
@@ -87,10 +94,10 @@ final class RetryRetentionTest {
     }
 
     private void redrive(StoredMessage letter) {
-        var fields = history(letter).redrive(letter);
-        assertThat(world.ask(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body())
-                        .code())
-                .isZero();
+        var redrive = history(letter).redrive(letter);
+        var frame = RequestEncoder.frame(redrive.content(), redrive.header());
+        var response = world.ask(world.leader(), world.connect(), frame.code(), frame.fields(), frame.body());
+        assertThat(redrive.outcome(Response.of(response))).isEqualTo(CallOutcome.applied());
     }
 
     @Test

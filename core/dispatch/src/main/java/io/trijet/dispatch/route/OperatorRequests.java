@@ -8,7 +8,8 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.Response;
+import io.trijet.protocol.OperatorCall;
+import io.trijet.protocol.Result;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,8 +17,8 @@ import java.util.function.Consumer;
 /// Requests that a node makes on behalf of operators who use the HTTP API: the same that clients and tools send,
 /// without a connection. The operator is authorized beforehand.
 ///
-/// Thread-safe. The response is delivered on a lane within the request budget; it is empty if none arrived, and the
-/// request's outcome is then unknown.
+/// Thread-safe. The result is delivered on a lane within the request budget. The caller decodes it with
+/// `OperatorCall.outcome` on its own thread.
 public final class OperatorRequests {
     private final NodeConfig config;
     private final RequestRouter router;
@@ -46,21 +47,22 @@ public final class OperatorRequests {
         router.ask(number(shard), RequestRouter.requestFrame(code, fields, body), remote, lane, whenKnown);
     }
 
-    /// Asks a member, this one too, about its own replica of the shard. One that keeps none does not answer.
-    public void askMember(NodeId member, String shard, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
-        var wanted = RequestRouter.requestFrame(code, fields, Response.NO_BODY);
-        var own = config.own().broker();
+    /// Submits a call to a shard, which forwards it to its leader if necessary. `remote` is the sender's address.
+    public void submit(String shard, OperatorCall<?> call, Address remote, Consumer<Result> reply) {
+        router.ask(number(shard), router.request(call, remote, onLane(reply)));
+    }
+
+    /// Submits a call to one member's replica of the shard. The member may be this node.
+    public void submitTo(NodeId member, String shard, OperatorCall<?> call, Consumer<Result> reply) {
         int number = number(shard);
-        boolean isOwn = member.equals(config.self());
-        // Else its leader would answer instead.
-        if (isOwn && !config.nodes().keeps(number, member)) {
-            lane.post(() -> whenKnown.accept(Optional.empty()));
-            return;
-        }
-        router.request(wanted, own, lane, whenKnown).ifPresent(request -> {
-            if (isOwn) router.ask(number, request);
-            else forwarder.ask(request, number, member);
-        });
+        var request = router.request(call, config.own().broker(), onLane(reply));
+        if (!member.equals(config.self())) forwarder.ask(request, number, member);
+        else if (config.nodes().keeps(number, member)) router.ask(number, request);
+        else request.answer(new Result.Unknown("node " + member + " has no replica of " + shard));
+    }
+
+    private Consumer<Result> onLane(Consumer<Result> reply) {
+        return result -> lane.post(() -> reply.accept(result));
     }
 
     /// The address by which answers name a member's replica of the shard.

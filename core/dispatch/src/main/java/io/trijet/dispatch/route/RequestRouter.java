@@ -14,6 +14,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -190,7 +191,7 @@ public final class RequestRouter {
 
     /// The same with any question.
     public void ask(int shard, Frame wanted, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        request(wanted, onBehalfOf, asker, whenKnown).ifPresent(request -> ask(shard, request));
+        frames.read(wanted, catcher(onBehalfOf, asker, whenKnown)).ifPresent(request -> ask(shard, request));
     }
 
     /// Asks the shard of `asker` on behalf of this node; `whenKnown` is called on that shard's lane.
@@ -202,11 +203,11 @@ public final class RequestRouter {
         ask(asker.number(), wanted, config.own().broker(), asker.lane(), whenKnown);
     }
 
-    /// Builds a request from this node itself; empty if the request is malformed, which is also reported as its
-    /// response.
-    Optional<ArrivedRequest> request(
-            Frame request, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
-        return frames.read(request, catcher(onBehalfOf, asker, whenKnown));
+    /// Builds the request for an operator's call. `reply` receives its result once, on any thread.
+    ArrivedRequest request(OperatorCall<?> call, Address remote, Consumer<Result> reply) {
+        var pending = new PendingResult(remote, reply);
+        return frames.submitted(call.content(), new Submission(Optional.empty(), Optional.empty(), pending), pending)
+                .withFields(call.header());
     }
 
     private Connection catcher(Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {

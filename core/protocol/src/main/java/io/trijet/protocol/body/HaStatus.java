@@ -2,6 +2,7 @@
 package io.trijet.protocol.body;
 
 import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
 /// Replication status seen by one broker (RocketMQ: `HARuntimeInfo`).
@@ -15,6 +16,16 @@ public record HaStatus(boolean leader, Self self, List<Replica> replicas, long l
             boolean inSync,
             long transferredFrom,
             long bytesPerSecond) {
+        static Replica fromJson(JsonObject json) {
+            return new Replica(
+                    json.text("addr", ""),
+                    json.number("slaveAckOffset", 0),
+                    json.number("diff", 0),
+                    json.bool("inSync", false),
+                    json.number("transferFromWhere", 0),
+                    json.number("transferredByteInSecond", 0));
+        }
+
         JsonObject toJson() {
             return JsonObject.builder()
                     .put("addr", address)
@@ -32,6 +43,12 @@ public record HaStatus(boolean leader, Self self, List<Replica> replicas, long l
 
     public HaStatus {
         replicas = List.copyOf(replicas);
+    }
+
+    public static List<Replica> replicasFromJson(JsonValue status) {
+        return JsonObject.asObject("the status", status).objects("haConnectionInfo").stream()
+                .map(Replica::fromJson)
+                .toList();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.trijet.shard.message;
 
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.environment.Meter;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.HeapBytes;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -32,9 +33,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// Owned by the shard's lane.
 public final class MessageFinder {
-    /// The start of the remark for a message that does not exist. RocketMQ has no response code for that.
-    public static final String NO_MESSAGE = "there is no message at physical offset ";
-
     private static final Logger logger = LoggerFactory.getLogger(MessageFinder.class);
 
     private final Log log;
@@ -86,8 +84,8 @@ public final class MessageFinder {
                     Response.reject(ResponseCode.SYSTEM_BUSY, archived.get().getMessage() + "; retry shortly"));
         var bytes = bytesOf(request.physicalOffset());
         if (bytes.isEmpty())
-            return new Found.Rejected(
-                    Response.reject(ResponseCode.SYSTEM_ERROR, NO_MESSAGE + request.physicalOffset()));
+            return new Found.Rejected(Response.reject(
+                    ResponseCode.SYSTEM_ERROR, AdminRequest.ViewMessage.NO_MESSAGE + request.physicalOffset()));
         return access.rejection(request, by, realTopic(bytes.get()))
                 .or(() -> mismatch(request, by, bytes.get()))
                 .<Found>map(Found.Rejected::new)

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `content` is the decoded form of `fields` and `body`. The bytes of `body`, also those in `content`, are valid only
 /// during the call that delivered them, except in an `own` copy. A request with a `submission` arrived as a value: it
-/// has no fields, and owns its bytes.
+/// has no fields except an `OperatorCall.header`, and owns its bytes.
 public record ArrivedRequest(
         Command command,
         Request content,

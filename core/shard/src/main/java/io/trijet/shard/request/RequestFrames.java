@@ -63,7 +63,8 @@ public final class RequestFrames {
     /// As its sender wrote it, or would have.
     public static Frame write(ArrivedRequest request) {
         if (request.submission() != null)
-            return request.submission().identify(RequestEncoder.frame((Request.Encodable) request.content()));
+            return request.submission()
+                    .identify(RequestEncoder.frame((Request.Encodable) request.content(), request.fields()));
         var format = request.format();
         return new Frame(
                 format.encoding(),

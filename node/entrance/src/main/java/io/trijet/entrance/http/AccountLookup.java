@@ -4,17 +4,17 @@ package io.trijet.entrance.http;
 import io.trijet.api.answer.GroupAccount;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.entrance.http.ClusterQueries.Pending;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.body.Accounts;
-import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.MessageProgress;
 import io.trijet.protocol.body.MessageProgress.Stage;
 import io.trijet.protocol.body.MessageQueue;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.view.NodeView;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,17 +36,16 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
         if (!isUpgraded) return nearest(group);
         return sum(shard -> shard.replication()
                 .leader()
-                .map(leader -> cluster.askMember(
-                        leader,
-                        shard.name(),
-                        RequestCode.GET_ACCOUNTS,
-                        Fields.of("consumerGroup", group),
-                        Accounts::fromJson))
+                .map(leader -> cluster.askMember(leader, shard.name(), accountsOf(group)))
                 .orElse(Optional::empty));
     }
 
     Pending<Accounts> of(String shard, String group) {
-        return ask(shard, RequestCode.GET_ACCOUNTS, Fields.of("consumerGroup", group), Accounts::fromJson);
+        return ask(shard, accountsOf(group));
+    }
+
+    private static AdminRequest.DescribeAccounts accountsOf(String group) {
+        return new AdminRequest.DescribeAccounts(Optional.of(group), Optional.empty());
     }
 
     private Pending<GroupAccount> sum(Function<NodeView.ShardView, Pending<Accounts>> query) {
@@ -60,7 +59,7 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
     }
 
     Optional<MessageProgress> progress(String group, MessageQueue queue, long queueOffset) {
-        return progress(group, queue, Fields.builder().add("offset", queueOffset));
+        return progress(group, queue, queueOffset, 0, 0);
     }
 
     Optional<MessageProgress> progress(String group, MessagePage.FoundMessage message) {
@@ -72,20 +71,20 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
         return progress(
                 group,
                 queue,
-                Fields.builder()
-                        .add("offset", message.offset())
-                        .add("position", MessageId.parse(message.id()).position())
-                        .add("dueMillis", MessageCopies.dueMillis(message)));
+                message.offset(),
+                MessageId.parse(message.id()).position(),
+                MessageCopies.dueMillis(message));
     }
 
-    private Optional<MessageProgress> progress(String group, MessageQueue queue, Fields.Builder fields) {
-        fields.add("group", group).add("topic", queue.topic()).add("queueId", queue.queueId());
-        return ask(queue.brokerName(), RequestCode.GET_MESSAGE_PROGRESS, fields.build(), MessageProgress::fromJson)
-                .await();
+    private Optional<MessageProgress> progress(
+            String group, MessageQueue queue, long queueOffset, long position, long dueMillis) {
+        var request = new ConsoleRequest.DescribeMessageProgress(
+                group, queue.topic(), queue.queueId(), queueOffset, position, dueMillis);
+        return ask(queue.brokerName(), request).await();
     }
 
-    private <T> Pending<T> ask(String shard, int code, Fields fields, Function<JsonValue, T> read) {
-        return mayAsk(shard) ? cluster.ask(shard, code, fields, read) : Optional::empty;
+    private <T> Pending<T> ask(String shard, OperatorCall<T> call) {
+        return mayAsk(shard) ? cluster.ask(shard, call) : Optional::empty;
     }
 
     private boolean mayAsk(String shard) {
@@ -94,15 +93,13 @@ record AccountLookup(ClusterQueries cluster, NodeView view, boolean isUpgraded) 
 
     /// From the offsets, which every version reports. They do not tell which timers and popped messages are pending.
     private Optional<MessageProgress> byOffsets(String group, MessageQueue queue, long queueOffset) {
-        var fields = Fields.of("consumerGroup", group, "topic", queue.topic());
-        return cluster.ask(queue.brokerName(), RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson)
-                .await()
-                .map(stats -> {
-                    var read = stats.queues().get(queue);
-                    if (read == null) return MessageProgress.of(Stage.UNKNOWN);
-                    if (queueOffset >= read.pullOffset())
-                        return new MessageProgress(Stage.UNREAD, queueOffset - read.pullOffset(), read.inFlight(), 0);
-                    return MessageProgress.of(queueOffset < read.oldestOffset() ? Stage.PASSED : Stage.UNKNOWN);
-                });
+        var request = new AdminRequest.DescribeConsumeStats(group, List.of(queue.topic()));
+        return cluster.ask(queue.brokerName(), request).await().map(stats -> {
+            var read = stats.queues().get(queue);
+            if (read == null) return MessageProgress.of(Stage.UNKNOWN);
+            if (queueOffset >= read.pullOffset())
+                return new MessageProgress(Stage.UNREAD, queueOffset - read.pullOffset(), read.inFlight(), 0);
+            return MessageProgress.of(queueOffset < read.oldestOffset() ? Stage.PASSED : Stage.UNKNOWN);
+        });
     }
 }

@@ -10,9 +10,8 @@ import io.trijet.api.answer.NodeSettings;
 import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.SettingsRequest;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
@@ -110,24 +109,37 @@ final class ConfigRoutes {
                 change.set(),
                 change.removed(),
                 remote);
-        var answer = cluster.send(
-                config.get().node().shards().getFirst(),
-                RequestCode.CHANGE_SETTINGS_FOR_OPERATOR,
-                Fields.of("scope", scope),
-                change.encode(),
-                ClusterQueries.OPERATOR);
-        if (answer.isEmpty())
-            throw new Problem(
-                    504,
-                    "No answer in time",
-                    "the leader of the first broker name did not respond: the settings may or may not have changed",
-                    "check GET /v1/config, and try again if they have not");
-        if (answer.get().code() != ResponseCode.SUCCESS)
-            throw new Problem(
-                    answer.get().code() == ResponseCode.INVALID_PARAMETER ? 400 : 409,
-                    "Settings not changed",
-                    String.valueOf(answer.get().remark()),
-                    "GET /v1/config lists the keys and shows which can be changed at runtime");
+        var parsed = SettingScope.parse(scope)
+                .orElseThrow(
+                        () -> notChanged(400, "'" + scope + "' is not a valid scope: expected " + SettingScope.FORMS));
+        var first = config.get().node().shards().getFirst();
+        require(cluster.submit(first, new SettingsRequest.ChangeSettings(parsed, change))
+                .awaitOutcome());
+    }
+
+    /// Returns the result of a successful call, and throws a `Problem` for any other outcome.
+    private static <T> T require(CallOutcome<T> outcome) {
+        var hint = "check GET /v1/config, and try again if the settings have not changed";
+        return switch (outcome) {
+            case CallOutcome.Done<T>(var result) -> result;
+            case CallOutcome.Rejected<T>(var reason, var message) ->
+                throw notChanged(reason == CallOutcome.Reason.INVALID ? 400 : 409, message);
+            case CallOutcome.Unconfirmed<T>(var message) -> throw new Problem(504, "Not confirmed", message, hint);
+            case CallOutcome.Unknown<T> _ ->
+                throw new Problem(
+                        504,
+                        "No answer in time",
+                        "the leader of the first broker name did not respond: the settings may or may not have changed",
+                        hint);
+        };
+    }
+
+    private static Problem notChanged(int status, String detail) {
+        return new Problem(
+                status,
+                "Settings not changed",
+                detail,
+                "GET /v1/config lists the keys and shows which can be changed at runtime");
     }
 
     /// Of the cluster's users only super users change settings. Others whom the node lets in are its operators.

@@ -14,9 +14,7 @@ import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.entrance.http.MessageRow.Position;
 import io.trijet.entrance.login.Person;
 import io.trijet.http.PageFiles;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.body.TopicProducers;
+import io.trijet.protocol.ConsoleRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -129,8 +127,7 @@ final class ConsoleRoutes {
 
     private ConsolePages.TopicPage topic(String name) {
         var view = node.requiredView();
-        var producers = new MemberSurvey(cluster, view)
-                .ofReplicas(RequestCode.GET_TOPIC_PRODUCERS, Fields.of("topic", name), TopicProducers::fromJson);
+        var producers = new MemberSurvey(cluster, view).ofReplicas(new ConsoleRequest.ProducersOfTopic(name));
         var groups = new TopicGroups(node, cluster).of(view, name);
         return TopicPages.one(view, name, cluster::queues, groups, producers.get());
     }
@@ -188,7 +185,7 @@ final class ConsoleRoutes {
         var group = request.query().first("consumer").asOptional();
         return new CallerAccess(
                 false,
-                why.get(),
+                why.get().body().detail(),
                 group.filter(name -> rejection(() -> access.checkDeadLetters(request, name))
                                 .isEmpty())
                         .isPresent(),
@@ -198,12 +195,12 @@ final class ConsoleRoutes {
                 person);
     }
 
-    private static Optional<String> rejection(Runnable check) {
+    private static Optional<Problem> rejection(Runnable check) {
         try {
             check.run();
             return Optional.empty();
         } catch (Problem problem) {
-            return Optional.of(String.valueOf(problem.getMessage()));
+            return Optional.of(problem);
         }
     }
 

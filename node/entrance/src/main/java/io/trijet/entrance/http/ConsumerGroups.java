@@ -11,8 +11,8 @@ import io.trijet.broker.log.QueuePage;
 import io.trijet.entrance.history.BacklogCounter;
 import io.trijet.entrance.http.ClusterQueries.Pending;
 import io.trijet.entrance.http.MemberSurvey.Reply;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.body.Account;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupActivity;
@@ -126,20 +126,11 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
 
     private Queries queries(NodeView view, String group, Pending<GroupAccount> account) {
         var members = cluster.askMember(
-                view.self(),
-                view.shards().getFirst().name(),
-                RequestCode.GET_GROUP_MEMBERS,
-                Fields.of("group", group),
-                GroupMembers::fromJson);
+                view.self(), view.shards().getFirst().name(), new ConsoleRequest.MembersOfGroup(group));
         var progress = new LinkedHashMap<String, Pending<ConsumeStats>>();
         for (var each : view.shards())
             progress.put(
-                    each.name(),
-                    cluster.ask(
-                            each.name(),
-                            RequestCode.GET_CONSUME_STATS,
-                            Fields.of("consumerGroup", group),
-                            ConsumeStats::fromJson));
+                    each.name(), cluster.ask(each.name(), new AdminRequest.DescribeConsumeStats(group, List.of())));
         var topic = Names.deadLetterTopic(group);
         boolean hasDeadLetters = view.shards().getFirst().state().catalog().topic(topic) != null;
         var deadLetters = new LinkedHashMap<String, Pending<SortedMap<QueueKey, QueueRange>>>();
@@ -211,9 +202,7 @@ record ConsumerGroups(NodeQueries node, ClusterQueries cluster, Supplier<List<Fa
             long lateMillis = node.known().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
             isLate = oldestMillis.filter(millis -> millis <= lateMillis).isPresent();
             activity = asksReplicas.test(isLate)
-                    ? new MemberSurvey(cluster, view)
-                            .ofReplicas(
-                                    RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", group), GroupActivity::fromJson)
+                    ? new MemberSurvey(cluster, view).ofReplicas(new ConsoleRequest.DescribeGroupActivity(group))
                     : List::of;
         }
 

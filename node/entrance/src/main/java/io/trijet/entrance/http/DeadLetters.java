@@ -5,12 +5,10 @@ import io.trijet.api.answer.ChangeAnswers.RedriveResult;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
+import io.trijet.broker.retry.Redrive;
 import io.trijet.broker.retry.RedriveHistory;
 import io.trijet.entrance.http.MessageRow.Position;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
@@ -55,7 +53,7 @@ final class DeadLetters {
         var history = new RedriveHistory(consumer, id, uniqueKey);
         var shard = cluster.shardName(ClusterQueries.shardOf(MessageId.parse(id).physicalOffset()));
         for (var query : history.queries())
-            cluster.messages(shard, RequestCode.QUERY_MESSAGE, query, problem -> {
+            cluster.messages(shard, query, problem -> {
                         throw problem;
                     })
                     .forEach(history::add);
@@ -74,7 +72,7 @@ final class DeadLetters {
         }
         int before = known.timesMillis().size();
         if (before != times) throw repeated("the message was redriven " + before + " times, not " + times);
-        return send(consumer, known.redrive(letter), letter);
+        return send(known.redrive(letter));
     }
 
     private static Problem repeated(String why) {
@@ -93,34 +91,24 @@ final class DeadLetters {
                         "retention may have deleted it, or it is in another group"));
     }
 
-    private RedriveResult send(String consumer, Fields fields, StoredMessage letter) {
-        var topic = Names.retryTopic(consumer);
+    private RedriveResult send(Redrive redrive) {
+        var letter = redrive.letter();
+        var topic = Names.retryTopic(redrive.group());
         var shard = cluster.shardName(ClusterQueries.shardOf(letter.physicalOffset()));
-        var answer = cluster.send(
-                        shard,
-                        RequestCode.SEND_MESSAGE,
-                        fields,
-                        letter.body(),
-                        letter.bornHost().toAddress())
-                .orElseThrow(() -> new Problem(
+        return switch (cluster.submit(shard, redrive, letter.bornHost().toAddress())
+                .awaitOutcome()) {
+            case CallOutcome.Done<?> _ -> new RedriveResult(topic, shard, true);
+            case CallOutcome.Unconfirmed<?> _ -> new RedriveResult(topic, shard, false);
+            case CallOutcome.Rejected<?>(var reason, var message) ->
+                throw reason == CallOutcome.Reason.CONFLICT
+                        ? repeated(message)
+                        : new Problem(409, "Not sent again", message, "see the reason; nothing was stored");
+            case CallOutcome.Unknown<?> _ ->
+                throw new Problem(
                         504,
                         "Outcome not known",
                         "the leader of " + shard + " did not respond, so the message may or may not have been redriven",
-                        "reload the dead letters: they show which were redriven"));
-        if (answer.code() == ResponseCode.ILLEGAL_OPERATION) throw repeated(String.valueOf(answer.remark()));
-        boolean isSafe = answer.code() == ResponseCode.SUCCESS;
-        if (!isSafe && !isStored(answer))
-            throw new Problem(
-                    409, "Not sent again", String.valueOf(answer.remark()), "see the reason; nothing was stored");
-        return new RedriveResult(topic, shard, isSafe);
-    }
-
-    /// It is in the leader's log, and not yet where it has to be.
-    static boolean isStored(Frame answer) {
-        return switch (answer.code()) {
-            case ResponseCode.FLUSH_DISK_TIMEOUT, ResponseCode.FLUSH_SLAVE_TIMEOUT, ResponseCode.SLAVE_NOT_AVAILABLE ->
-                true;
-            default -> false;
+                        "reload the dead letters: they show which were redriven");
         };
     }
 }

@@ -2,8 +2,7 @@
 package io.trijet.entrance.http;
 
 import io.trijet.api.answer.ConsolePages.FailingGroup;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.body.GroupAttempts;
 import io.trijet.replication.FeatureLevel;
 import java.util.Comparator;
@@ -16,14 +15,14 @@ record FailingGroups(MemberSurvey survey) {
     /// Those with the most failures first; none before an upgrade is finished.
     List<FailingGroup> find() {
         if (survey.view().featureLevel() < FeatureLevel.ACCOUNTS) return List.of();
-        var candidates = ask(Fields.NONE).stream().map(FailingGroup::consumer).toList();
-        return candidates.isEmpty() ? List.of() : ask(Fields.of("groups", String.join(";", candidates)));
+        var candidates = ask(List.of()).stream().map(FailingGroup::consumer).toList();
+        return candidates.isEmpty() ? List.of() : ask(candidates);
     }
 
-    private List<FailingGroup> ask(Fields fields) {
+    private List<FailingGroup> ask(List<String> groups) {
         var sums = new TreeMap<String, GroupAttempts.Counts>();
-        for (var reply : survey.ofReplicas(RequestCode.GET_GROUP_ATTEMPTS, fields, GroupAttempts::fromJson)
-                .get())
+        for (var reply :
+                survey.ofReplicas(new ConsoleRequest.DescribeAttempts(groups)).get())
             reply.answer()
                     .ifPresent(answer -> answer.byGroup()
                             .forEach((group, counts) -> sums.merge(group, counts, GroupAttempts.Counts::plus)));

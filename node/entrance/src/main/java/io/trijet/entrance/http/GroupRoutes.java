@@ -9,18 +9,13 @@ import io.helidon.webserver.http.ServerResponse;
 import io.trijet.api.answer.OffsetReset;
 import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.entrance.http.ResetPlanner.Target;
+import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.CatalogRequest;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.PauseGroupCall;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
-import io.trijet.protocol.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,22 +134,12 @@ final class GroupRoutes {
                 NodeEvents.Kind.GROUP,
                 "offsets of group " + group + " reset: "
                         + moves.stream().map(Move::toString).collect(Collectors.joining(", ")));
-        var asked = new LinkedHashMap<String, ClusterQueries.Pending<Frame>>();
+        var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
         for (var move : moves) {
-            var fields = Fields.builder()
-                    .add("topic", move.queue.topic())
-                    .add("group", group)
-                    .add("timestamp", 0)
-                    .add("queueId", move.queue.queueId())
-                    .add("offset", move.to);
-            asked.put(
-                    move.toString(),
-                    cluster.begin(
-                            move.queue.brokerName(),
-                            RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
-                            fields.build(),
-                            Response.NO_BODY,
-                            ClusterQueries.OPERATOR));
+            var queue = move.queue;
+            var reset = new CatalogRequest.ResetOffset(
+                    queue.topic(), group, 0, OptionalInt.of(queue.queueId()), Optional.of(move.to));
+            asked.put(move.toString(), cluster.submit(queue.brokerName(), reset));
         }
         requireAll(asked);
         send(response, new OffsetReset.ResetResult(moves.size()));
@@ -176,37 +161,24 @@ final class GroupRoutes {
         boolean isPaused = body.path("paused").booleanValue();
         ChangeLog.describe(request, NodeEvents.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
         var shards = node.known().config().shards();
-        var asked = new LinkedHashMap<String, ClusterQueries.Pending<Frame>>();
-        node.known().catalog().groupOnEach(shards, group).forEach((shard, config) -> {
-            // Attributes in a request are changes: none leaves them as they are.
-            var changed = config.with(
-                            JsonObject.builder().put("consumeEnable", !isPaused).build())
-                    .withAttributes(Collections.emptySortedMap());
-            asked.put(
-                    shard,
-                    cluster.begin(
-                            shards.getFirst(),
-                            RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
-                            Fields.builder()
-                                    .add("bname", shard)
-                                    .add(CatalogRequest.CreateGroup.ONLY_CONSUME_ENABLE, true)
-                                    .build(),
-                            changed.encode(),
-                            ClusterQueries.OPERATOR));
-        });
+        var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
+        node.known()
+                .catalog()
+                .groupOnEach(shards, group)
+                .forEach((shard, config) -> asked.put(
+                        shard, cluster.submit(shards.getFirst(), new PauseGroupCall(shard, config, isPaused))));
         requireAll(asked);
         send(response, Map.of("paused", isPaused));
     }
 
     /// Waits for all parts of a change, by their names. Unless all were rejected, a failure leaves it half done.
-    private static void requireAll(Map<String, ClusterQueries.Pending<Frame>> parts) {
+    private static void requireAll(Map<String, ClusterQueries.PendingCall<?>> parts) {
         var failed = new ArrayList<String>();
         int rejectedCount = 0;
         for (var part : parts.entrySet()) {
-            var answer = part.getValue().await();
-            if (answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent()) continue;
-            if (answer.filter(frame -> !DeadLetters.isStored(frame)).isPresent()) rejectedCount++;
-            failed.add(part.getKey() + ": " + answer.map(Frame::remark).orElse("timed out"));
+            if (!(part.getValue().awaitOutcome() instanceof CallOutcome.Failure<?> failure)) continue;
+            if (failure instanceof CallOutcome.Rejected) rejectedCount++;
+            failed.add(part.getKey() + ": " + failure.message());
         }
         if (failed.isEmpty()) return;
         if (rejectedCount == parts.size())

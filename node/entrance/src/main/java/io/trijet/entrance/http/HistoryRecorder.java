@@ -12,11 +12,9 @@ import io.trijet.entrance.history.ClusterHistory;
 import io.trijet.entrance.history.MemberWatch;
 import io.trijet.entrance.history.Sampler;
 import io.trijet.environment.MemoryShare;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ConsoleRequest;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.NodeActivity;
-import io.trijet.protocol.body.ShardTotals;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.statistics.StatisticsPart;
 import io.trijet.shard.view.NodeView;
@@ -174,11 +172,9 @@ final class HistoryRecorder implements AutoCloseable {
         var survey = new MemberSurvey(cluster, view);
         long atMillis = broker.parts().clock().wallMillis();
         long nowNanos = System.nanoTime();
-        var totals = survey.ofReplicas(RequestCode.GET_SHARD_TOTALS, Fields.NONE, ShardTotals::fromJson);
-        var activities = survey.ofNodes(member -> Fields.builder()
-                .add("startedMillis", kept.cursorOf(member).startedMillis())
-                .add("after", kept.cursorOf(member).number())
-                .build());
+        var totals = survey.ofReplicas(new ConsoleRequest.DescribeShardTotals());
+        var activities = survey.ofNodes(member -> new ConsoleRequest.DescribeNodeActivity(
+                kept.cursorOf(member).startedMillis(), kept.cursorOf(member).number()));
         var reports = totals.get().stream()
                 .flatMap(reply -> reply
                         .answer()

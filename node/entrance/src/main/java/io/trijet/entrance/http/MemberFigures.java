@@ -8,10 +8,9 @@ import io.trijet.api.answer.ConsolePages.Member;
 import io.trijet.api.answer.ConsolePages.Members;
 import io.trijet.api.answer.ConsolePages.StuckGroup;
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.body.HaStatus;
 import io.trijet.protocol.body.KvTable;
-import io.trijet.protocol.json.JsonObject;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
 import io.trijet.shard.view.NodeView;
@@ -53,14 +52,13 @@ final class MemberFigures {
     }
 
     private Members page(List<String> warnings, List<StuckGroup> stuck, List<FailingGroup> failing) {
-        var replicas = new HashMap<String, ClusterQueries.Pending<List<JsonObject>>>();
+        var replicas = new HashMap<String, ClusterQueries.Pending<List<HaStatus.Replica>>>();
         for (var shard : view.shards())
             shard.replication()
                     .leader()
                     .ifPresent(leader -> replicas.put(
                             shard.name(),
-                            cluster.askMember(
-                                    leader, shard.name(), RequestCode.GET_BROKER_HA_STATUS, MemberFigures::replicas)));
+                            cluster.askMember(leader, shard.name(), new AdminRequest.DescribeHaStatus())));
         askMembers();
         var shards = view.shards().stream()
                 .map(shard -> shard(
@@ -85,8 +83,7 @@ final class MemberFigures {
                 queries.add(new Query(
                         member.node(),
                         shard.name(),
-                        cluster.askMember(
-                                member.node(), shard.name(), RequestCode.GET_BROKER_RUNTIME_INFO, KvTable::fromJson)));
+                        cluster.askMember(member.node(), shard.name(), new AdminRequest.BrokerRuntimeInfo())));
         for (var query : queries)
             query.answer()
                     .await()
@@ -98,12 +95,6 @@ final class MemberFigures {
         return view.shards().isEmpty()
                 ? List.of()
                 : view.shards().getFirst().replication().replicas();
-    }
-
-    private static List<JsonObject> replicas(JsonValue body) {
-        return JsonObject.asObject("replicas", body).array("haConnectionInfo").stream()
-                .map(replica -> JsonObject.asObject("a replica", replica))
-                .toList();
     }
 
     private Member member(ReplicaView member) {
@@ -142,7 +133,7 @@ final class MemberFigures {
         }
     }
 
-    private BrokerName shard(ReplicationView shard, Optional<List<JsonObject>> followers) {
+    private BrokerName shard(ReplicationView shard, Optional<List<HaStatus.Replica>> followers) {
         return new BrokerName(
                 shard.shard(),
                 shard.mode().name().toLowerCase(Locale.ROOT),
@@ -153,18 +144,18 @@ final class MemberFigures {
                         .toList());
     }
 
-    private Copy replica(NodeId node, ReplicationView shard, Optional<List<JsonObject>> followers) {
+    private Copy replica(NodeId node, ReplicationView shard, Optional<List<HaStatus.Replica>> followers) {
         boolean leads = shard.leader().equals(Optional.of(node)) && followers.isPresent();
         var address = cluster.addressOf(node, shard.shard()).toString();
         var seen = followers.stream()
                 .flatMap(List::stream)
-                .filter(one -> one.text("addr", "").equals(address))
+                .filter(one -> one.address().equals(address))
                 .findFirst();
         var own = reported.getOrDefault(node, Map.of()).getOrDefault(shard.shard(), Map.of());
         return new Copy(
                 node.name(),
                 number(own.get("commitLogMaxOffset")).map(Double::longValue),
-                leads ? Optional.of(0L) : seen.map(one -> one.number("diff", 0)),
-                leads ? Optional.of(true) : seen.map(one -> one.bool("inSync", false)));
+                leads ? Optional.of(0L) : seen.map(HaStatus.Replica::lagBytes),
+                leads ? Optional.of(true) : seen.map(HaStatus.Replica::inSync));
     }
 }

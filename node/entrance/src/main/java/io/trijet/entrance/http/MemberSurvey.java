@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ConsoleRequest;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.body.NodeActivity;
-import io.trijet.protocol.json.JsonValue;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationView;
@@ -24,45 +23,35 @@ record MemberSurvey(ClusterQueries cluster, NodeView view) {
     record Reply<T>(String node, String shard, boolean leads, Optional<T> answer) {}
 
     /// Each replica of each broker name.
-    <T> Supplier<List<Reply<T>>> ofReplicas(int code, Fields fields, Function<JsonValue, T> read) {
+    <T> Supplier<List<Reply<T>>> ofReplicas(OperatorCall<T> call) {
         var asked = view.shards().stream()
                 .flatMap(shard -> shard.replication().replicas().stream()
                         .filter(member -> !member.role().equals("none"))
-                        .map(member -> ask(shard.replication(), member, code, fields, read)))
+                        .map(member -> ask(shard.replication(), member, call)))
                 .toList();
         return () -> asked.stream().map(Supplier::get).toList();
     }
 
-    /// Each node once. `fields` gives those for a node.
-    Supplier<List<Reply<NodeActivity>>> ofNodes(Function<String, Fields> fields) {
+    /// Queries each node once, with the request that `request` returns for its name.
+    Supplier<List<Reply<NodeActivity>>> ofNodes(Function<String, ConsoleRequest.DescribeNodeActivity> request) {
         var first = view.shards().getFirst().replication();
         var asked = first.replicas().stream()
-                .map(member -> ask(
-                        first,
-                        member,
-                        RequestCode.GET_NODE_ACTIVITY,
-                        fields.apply(member.node().name()),
-                        NodeActivity::fromJson))
+                .map(member -> ask(first, member, request.apply(member.node().name())))
                 .toList();
         return () -> asked.stream().map(Supplier::get).toList();
     }
 
     /// Whom each node throttles.
     Supplier<List<Reply<NodeActivity>>> ofThrottled() {
-        return ofNodes(_ -> Fields.of("after", "-1"));
+        return ofNodes(_ -> new ConsoleRequest.DescribeNodeActivity(0, -1));
     }
 
     private <T> Supplier<Reply<T>> ask(
-            ReplicationView shard,
-            ReplicationView.ReplicaView member,
-            int code,
-            Fields fields,
-            Function<JsonValue, T> read) {
+            ReplicationView shard, ReplicationView.ReplicaView member, OperatorCall<T> call) {
         var node = member.node();
         boolean isAsked = node.equals(view.self())
                 || (view.featureLevel() >= FeatureLevel.ACTIVITY && member.state() != MemberHealth.State.DOWN);
-        ClusterQueries.Pending<T> pending =
-                isAsked ? cluster.askMember(node, shard.shard(), code, fields, read) : Optional::empty;
+        ClusterQueries.Pending<T> pending = isAsked ? cluster.askMember(node, shard.shard(), call) : Optional::empty;
         return () -> new Reply<>(node.name(), shard.shard(), shard.leader().equals(Optional.of(node)), pending.await());
     }
 

@@ -3,7 +3,7 @@ package io.trijet.entrance.http;
 
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.broker.admin.MessageSearch;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
@@ -125,10 +125,7 @@ record MessageCopies(ClusterQueries cluster, NodeView view) {
         var name = view.shards().get(shard).name();
         var failures = new ArrayList<Problem>();
         var found = cluster.messages(
-                name,
-                RequestCode.QUERY_MESSAGE,
-                MessageLookup.query(topic, key, MessageSearch.MAX_HITS),
-                failures::add);
+                name, AdminRequest.QueryMessage.byKey(topic, key, MessageSearch.MAX_HITS), failures::add);
         failures.forEach(whenUnknown);
         if (!failures.isEmpty()) return Optional.empty();
         // Copies have about the same size, so a response that is less than half full had room for another.

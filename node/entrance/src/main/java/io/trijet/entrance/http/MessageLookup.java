@@ -5,8 +5,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
 import io.trijet.entrance.http.MessageRow.Position;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Names;
 import java.util.ArrayList;
@@ -107,26 +106,16 @@ final class MessageLookup {
 
     /// Returns the messages of a topic that have this key or unique key, newest first.
     private List<MessageRow> withKey(String topic, String key, Consumer<Problem> whenUnknown) {
-        var fields = query(topic, key, MAX_FOUND);
+        var lookup = AdminRequest.QueryMessage.byKey(topic, key, MAX_FOUND);
         var shards = node.requiredView().shards();
         var rows = new ArrayList<MessageRow>();
         for (int number = 0; number < shards.size(); number++) {
             // One shard at a time, because each may respond with megabytes.
             var shard = shards.get(number).name();
-            for (var message : cluster.messages(shard, RequestCode.QUERY_MESSAGE, fields, whenUnknown))
+            for (var message : cluster.messages(shard, lookup, whenUnknown))
                 keepNewest(rows, MessageRow.of(message, number, shard, MAX_TEXT));
         }
         return rows;
-    }
-
-    static Fields query(String topic, String key, int maxCount) {
-        return Fields.builder()
-                .add("topic", topic)
-                .add("key", key)
-                .add("maxNum", maxCount)
-                .add("beginTimestamp", 0)
-                .add("endTimestamp", Long.MAX_VALUE)
-                .build();
     }
 
     private static void keepNewest(List<MessageRow> rows, MessageRow added) {

@@ -4,10 +4,9 @@ package io.trijet.entrance.http;
 import io.trijet.api.answer.GroupAccount;
 import io.trijet.api.answer.OffsetReset;
 import io.trijet.api.answer.OffsetReset.QueueReset;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.MessageProgress;
 import io.trijet.protocol.body.MessageQueue;
@@ -46,9 +45,8 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
     }
 
     OffsetReset plan(String group, Queues wanted, Target target) {
-        var fields = Fields.builder().add("consumerGroup", group);
-        wanted.topic.ifPresent(topic -> fields.add("topic", topic));
-        var request = fields.build();
+        var request = new AdminRequest.DescribeConsumeStats(
+                group, wanted.topic.stream().toList());
         var resets = new ArrayList<QueueReset>();
         var accounts = new AccountLookup(cluster, node.requiredView());
         var account = accounts.ofLeaders(group);
@@ -57,8 +55,7 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
             if (!wanted.brokerName.orElse(shard.name()).equals(shard.name())) continue;
             // The leader's: a follower may not have the group's last commits.
             var leader = shard.replication().leader().orElseThrow(() -> unanswered(shard.name()));
-            var stats = cluster.askMember(
-                            leader, shard.name(), RequestCode.GET_CONSUME_STATS, request, ConsumeStats::fromJson)
+            var stats = cluster.askMember(leader, shard.name(), request)
                     .await()
                     .orElseThrow(() -> unanswered(shard.name()));
             var asked = stats.queues().entrySet().stream()
@@ -105,15 +102,12 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
             ConsumeStats.Progress now,
             Target target,
             LongFunction<Optional<MessageProgress>> progressAt) {
-        var first = offset(queue, RequestCode.GET_MIN_OFFSET, about(queue));
+        var first = offset(queue, new ConsumerRequest.MinOffset(queue.topic(), queue.queueId()));
         LongSupplier wanted = switch (target) {
             case Target.Start _ -> first;
             case Target.End _ -> now::brokerOffset;
             case Target.Time(long epochMillis) ->
-                offset(
-                        queue,
-                        RequestCode.SEARCH_OFFSET_BY_TIMESTAMP,
-                        about(queue).add("timestamp", epochMillis));
+                offset(queue, new ConsumerRequest.SearchOffset(queue.topic(), queue.queueId(), epochMillis, false));
             case Target.Offset(long queueOffset) -> () -> queueOffset;
         };
         return () -> of(queue, now, first.getAsLong(), wanted.getAsLong(), progressAt);
@@ -150,16 +144,9 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
                 Math.max(0, next - to - (unacknowledged - abandoned)));
     }
 
-    private static Fields.Builder about(MessageQueue queue) {
-        return Fields.builder().add("topic", queue.topic()).add("queueId", queue.queueId());
-    }
-
-    private LongSupplier offset(MessageQueue queue, int code, Fields.Builder fields) {
-        var asked = cluster.begin(queue.brokerName(), code, fields.build(), Response.NO_BODY, ClusterQueries.OPERATOR);
-        return () -> asked.await()
-                .filter(answer -> answer.code() == ResponseCode.SUCCESS)
-                .map(answer -> Long.parseLong(String.valueOf(answer.fields().get("offset"))))
-                .orElseThrow(() -> unanswered(queue.brokerName()));
+    private LongSupplier offset(MessageQueue queue, OperatorCall<Long> query) {
+        var asked = cluster.submit(queue.brokerName(), query);
+        return () -> asked.await().orElseThrow(() -> unanswered(queue.brokerName()));
     }
 
     private static Problem unanswered(String shard) {

@@ -3,12 +3,10 @@ package io.trijet.entrance.http;
 
 import io.trijet.api.answer.ConsolePages.TopicConsumer;
 import io.trijet.entrance.http.ClusterQueries.Pending;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
-import io.trijet.protocol.body.NameList;
 import io.trijet.shard.view.NodeView;
 import java.util.List;
 import java.util.Map;
@@ -60,13 +58,7 @@ record TopicGroups(NodeQueries node, ClusterQueries cluster) {
         var asked = new TreeMap<String, Pending<List<String>>>();
         for (var shard : view.shards())
             if (!cluster.isKept(shard.name()))
-                asked.put(
-                        shard.name(),
-                        cluster.ask(
-                                shard.name(),
-                                RequestCode.QUERY_TOPIC_CONSUME_BY_WHO,
-                                Fields.of("topic", topic),
-                                json -> NameList.fromJson("groupList", json).names()));
+                asked.put(shard.name(), cluster.ask(shard.name(), new AdminRequest.GroupsOfTopic(topic)));
         return asked;
     }
 
@@ -78,10 +70,8 @@ record TopicGroups(NodeQueries node, ClusterQueries cluster) {
 
     private void addLags(String shard, String topic, List<String> groups, Map<String, Long> lags, Set<String> missing) {
         var asked = new TreeMap<String, Pending<ConsumeStats>>();
-        for (var group : groups) {
-            var fields = Fields.of("consumerGroup", group, "topic", topic);
-            asked.put(group, cluster.ask(shard, RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson));
-        }
+        for (var group : groups)
+            asked.put(group, cluster.ask(shard, new AdminRequest.DescribeConsumeStats(group, List.of(topic))));
         asked.forEach((group, pending) -> pending.await()
                 .ifPresentOrElse(stats -> lags.merge(group, lag(stats), Long::sum), () -> missing.add(shard)));
     }

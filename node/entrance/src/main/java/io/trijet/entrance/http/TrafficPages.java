@@ -3,7 +3,7 @@ package io.trijet.entrance.http;
 
 import io.trijet.api.answer.ConsolePages.TrafficList;
 import io.trijet.api.answer.ConsolePages.TrafficRow;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.body.DayTraffic;
 import io.trijet.protocol.body.DayTraffic.Row;
 import io.trijet.shard.view.NodeView;
@@ -63,8 +63,7 @@ final class TrafficPages {
                 if (!member.role().equals("none"))
                     queries.add(new Query(
                             member.node().name(),
-                            cluster.askMember(
-                                    member.node(), shard.name(), RequestCode.GET_DAY_TRAFFIC, DayTraffic::fromJson)));
+                            cluster.askMember(member.node(), shard.name(), new AdminRequest.DescribeDayTraffic())));
         return queries;
     }
 }
