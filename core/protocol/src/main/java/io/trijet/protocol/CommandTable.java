@@ -17,6 +17,7 @@ final class CommandTable {
                     AdminRequest.COMMANDS,
                     ConsoleRequest.COMMANDS,
                     UserRequest.COMMANDS,
+                    EditRequest.COMMANDS,
                     TransactionRequest.COMMANDS,
                     List.of(PushToClient.COMMAND),
                     SettingsRequest.COMMANDS)

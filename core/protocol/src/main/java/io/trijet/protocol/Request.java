@@ -134,6 +134,7 @@ public interface Request {
                     ChangeInvisibleTime,
                     SendBack,
                     ConsumerRequest.SendHeartbeat,
+                    EditRequest,
                     CatalogRequest.RouteOfTopic {}
 
     /// Has a view of the frame's body.

@@ -148,6 +148,13 @@ public final class RequestCode {
     /// Trijet's own, of tools.
     public static final int DECIDE_TRANSACTION = 4065;
 
+    /// Trijet extensions: see `EditRequest`.
+    public static final int PREVIEW_EDITS = 4080;
+
+    public static final int APPLY_EDITS = 4081;
+    public static final int APPLY_GUARDED_EDITS = 4082;
+    public static final int APPLY_EDITS_FOR_OPERATOR = 4083;
+
     public static final int POP_MESSAGE = 200_050;
     public static final int ACK_MESSAGE = 200_051;
     public static final int CHANGE_MESSAGE_INVISIBLETIME = 200_053;

@@ -10,6 +10,7 @@ public final class RequestEncoder {
 
     public static Command command(Request.Encodable request) {
         int code = switch (request) {
+            case EditRequest edits -> edits.code();
             case Request.Send _ -> RequestCode.SEND_MESSAGE_V2;
             case OperatorRequest<?> operator -> operator.wire().code();
             case Request.EndTransaction _ -> RequestCode.END_TRANSACTION;
@@ -47,6 +48,7 @@ public final class RequestEncoder {
             case Request.EndTransaction end -> encode(end, fields);
             case Request.RecallMessage(var topic, var handle) ->
                 fields.add("topic", topic).add("recallHandle", handle);
+            case EditRequest edits -> body = edits.encode();
             case Request.Pop pop -> PopCodec.encode(pop, fields);
             case Request.Notification wait -> PopCodec.encode(wait, fields);
             case Request.Acknowledge ack -> PopCodec.encode(ack, fields);

@@ -32,5 +32,8 @@ public final class ResponseCode {
     public static final int ILLEGAL_OPERATION = 604;
     public static final int GO_AWAY = 1500;
 
+    /// A Trijet extension: a resource has changed since an edit of it was previewed.
+    public static final int EDIT_CONFLICT = 4090;
+
     private ResponseCode() {}
 }

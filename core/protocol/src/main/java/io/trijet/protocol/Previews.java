@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol;
+
+import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.Preview;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/// Derives the warnings and the expected state of a preview from its differences. Pure.
+public final class Previews {
+    private Previews() {}
+
+    public static Preview of(List<String> brokerNames, List<Difference> differences) {
+        var warnings = new ArrayList<Preview.Warning>();
+        for (var difference : differences)
+            if (difference instanceof Difference.OfTopic topic)
+                for (var risk : risks(topic)) warnings.add(new Preview.Warning(topic.name(), risk));
+        return new Preview(brokerNames, differences, List.copyOf(warnings), ExpectedState.of(differences));
+    }
+
+    private static Set<Preview.Risk> risks(Difference.OfTopic topic) {
+        var risks = EnumSet.noneOf(Preview.Risk.class);
+        topic.before().forEach((broker, before) -> {
+            var after = topic.after().get(broker);
+            if (after == null) {
+                risks.add(Preview.Risk.DELETES_MESSAGES);
+                return;
+            }
+            if (mayKeepLess(before, after)) risks.add(Preview.Risk.SHORTENS_RETENTION);
+            if (after.readQueues() < before.readQueues()) risks.add(Preview.Risk.HIDES_QUEUES);
+        });
+        boolean hasOrder =
+                TopicConfig.isAnyFifo(topic.before().values()) && !topic.after().isEmpty();
+        if (hasOrder && !writable(topic.before()).equals(writable(topic.after()))) risks.add(Preview.Risk.MOVES_KEYS);
+        return risks;
+    }
+
+    /// Counts any switch between the topic's and the log's retention time, because either may be the shorter one.
+    private static boolean mayKeepLess(TopicConfig before, TopicConfig after) {
+        return maxBytes(after) < maxBytes(before)
+                || hours(after).isPresent() != hours(before).isPresent()
+                || hours(after).orElse(0) < hours(before).orElse(0);
+    }
+
+    private static Optional<Integer> hours(TopicConfig topic) {
+        return Optional.ofNullable(topic.attributes().get(Attributes.RESERVE_TIME))
+                .filter(text -> text.matches("[1-9][0-9]{0,8}"))
+                .map(Integer::valueOf);
+    }
+
+    private static long maxBytes(TopicConfig topic) {
+        return Attributes.reservedBytes(topic.attributes().getOrDefault(Attributes.RESERVE_SIZE, ""))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static QueueSet writable(SortedMap<String, TopicConfig> byBroker) {
+        return QueueSet.of(byBroker.entrySet().stream()
+                .map(each -> QueueCounts.of(each.getKey(), each.getValue()))
+                .toList());
+    }
+}
