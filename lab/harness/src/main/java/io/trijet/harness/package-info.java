@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The test harness for clusters of real node processes: it starts them, applies load, injects faults, and verifies
-/// that no acknowledged message was lost.
+/// The harness for clusters of real node processes: it starts them, applies load, injects faults, and verifies that no
+/// acknowledged message was lost.
 ///
 /// Start with `Main`, then `cluster` (node processes), `evidence` (what was acknowledged, and where it is now), `trial`
 /// (the runner that injects faults), and the commands: `bench` (throughput and latency), `failover` (the cost of a

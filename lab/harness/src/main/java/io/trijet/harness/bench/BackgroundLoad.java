@@ -11,7 +11,7 @@ import io.trijet.protocol.Response;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
-import io.trijet.tools.wire.SilentConnection;
+import io.trijet.harness.cluster.SilentConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -12,7 +12,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
-import io.trijet.tools.wire.PlainSend;
+import io.trijet.harness.cluster.PlainSend;
 import io.trijet.tools.wire.Requests;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

@@ -12,7 +12,7 @@ import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.AckStatus;
-import io.trijet.tools.wire.PlainSend;
+import io.trijet.harness.cluster.PlainSend;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.NodeProcess;
 import io.trijet.harness.cluster.ShortProcess;
-import io.trijet.tools.wire.SilentConnection;
+import io.trijet.harness.cluster.SilentConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@
 package io.trijet.harness.workload;
 
 import io.trijet.protocol.ResponseCode;
-import io.trijet.tools.wire.PlainSend;
+import io.trijet.harness.cluster.PlainSend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.tools.wire;
+package io.trijet.harness.cluster;
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
+import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.tools.wire;
+package io.trijet.harness.cluster;
 
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
