@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Topic administration: valid names and queue counts, and creating, updating and deleting topics. Start with
-/// `TopicAdministration` (by operators) and `TopicCreator` (by a first send). Imports no package that handles messages.
+/// What each shard does for topics: `TopicCreator` creates one on its first send, `DeletedStateCleaner` removes the
+/// state of deleted topics and groups, and `TopicStatistics` handles queries. Operators change topics through the
+/// `controller` module.
 @NullMarked
 package io.trijet.broker.topic;
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Administration of users and policies, which are in the replicated state. Start with `UserAdministration` and
-/// `AclAdministration`. Requests are checked against them in `shard.access`, not here.
+/// `AclAdministration`. Requests are checked against them in `dispatch.access`, not here.
 @NullMarked
 package io.trijet.controller.access;
 

@@ -3,6 +3,7 @@ package io.trijet.harness.bench;
 
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
+import io.trijet.harness.cluster.SilentConnection;
 import io.trijet.harness.rounds.RepeatedTask;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Permission;
@@ -11,7 +12,6 @@ import io.trijet.protocol.Response;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
-import io.trijet.harness.cluster.SilentConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package io.trijet.harness.capacity;
 
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
+import io.trijet.harness.cluster.PlainSend;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
@@ -12,7 +13,6 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
-import io.trijet.harness.cluster.PlainSend;
 import io.trijet.tools.wire.Requests;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

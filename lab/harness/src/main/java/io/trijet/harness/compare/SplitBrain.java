@@ -3,6 +3,7 @@ package io.trijet.harness.compare;
 
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.cluster.PlainSend;
 import io.trijet.harness.evidence.MessageBody;
 import io.trijet.harness.evidence.MessagePlace;
 import io.trijet.harness.evidence.QueueName;
@@ -12,7 +13,6 @@ import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.AckStatus;
-import io.trijet.harness.cluster.PlainSend;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.workload;
 
-import io.trijet.protocol.ResponseCode;
 import io.trijet.harness.cluster.PlainSend;
+import io.trijet.protocol.ResponseCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
