@@ -36,6 +36,8 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.protocol.Frame;
 import io.trijet.replication.Membership;
 import io.trijet.replication.PromoteOutcome;
@@ -227,14 +229,23 @@ public final class BrokerNode implements AutoCloseable {
         replicas.first().finishUpgrade(outcome);
     }
 
-    /// Requests a change of the cluster's nodes and of which of them vote in every shard (`raft`). The callback
-    /// runs on the first shard's lane with the reason for a rejection, or with empty once the request is safe.
-    /// `view` shows the progress of the shards.
-    public void changeNodes(NodeList next, Consumer<Optional<String>> rejection) {
+    /// Proposes a change of the cluster's nodes and of the voters of every shard (`raft`). It is done once the list is
+    /// safe; `view` then shows the progress of the shards.
+    public void proposeNodes(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         var needed = stillNeeded(next);
-        if (needed.isPresent()) rejection.accept(needed);
-        // A node that asks for its own removal is cut off before the answer comes.
-        else replicas.first().changeNodes(next, why -> rejection.accept(why.filter(_ -> !nodes.hasLeftBy(next))));
+        if (needed.isPresent()) {
+            whenKnown.accept(new CallOutcome.Rejected<>(CallOutcome.Reason.OTHER, needed.get()));
+            return;
+        }
+        // A node that requests its own removal is disconnected before the response arrives.
+        replicas.first()
+                .proposeNodes(
+                        next, outcome -> whenKnown.accept(nodes.hasLeftBy(next) ? CallOutcome.applied() : outcome));
+    }
+
+    /// Proposes a list for a caller that retries after any failure. `failure` receives empty once `next` is safe.
+    public void changeNodes(NodeList next, Consumer<Optional<String>> failure) {
+        proposeNodes(next, outcome -> failure.accept(outcome.failureMessage()));
     }
 
     /// Reports why `changeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes

@@ -15,6 +15,8 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
 import io.trijet.environment.Tunable;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
 import io.trijet.replication.Leadership;
@@ -145,8 +147,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         post(() -> ClusterFeatures.clusterUpgrade(services).finish(outcome));
     }
 
-    public void changeNodes(NodeList next, Consumer<Optional<String>> rejection) {
-        post(() -> ClusterFeatures.clusterMembers(services).change(next, rejection));
+    public void proposeNodes(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
+        post(() -> ClusterFeatures.clusterMembers(services).propose(next, whenKnown));
     }
 
     public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {

@@ -4,15 +4,15 @@ package io.trijet.controller.member;
 import io.trijet.cluster.config.NodeList;
 import io.trijet.controller.log.ClusterLog;
 import io.trijet.protocol.AdminRequest;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.StateChange.NodesListed;
 import io.trijet.shard.state.StateMemory;
@@ -47,26 +47,34 @@ public final class ClusterMembers implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.on(
                 AdminRequest.ChangeNodes.class,
-                (request, exchange) -> log(
-                        request.list(),
-                        rejection -> rejection.ifPresentOrElse(
-                                why -> exchange.reject(ResponseCode.SYSTEM_ERROR, why),
-                                () -> exchange.answer(Response.ok()))));
+                (request, exchange) -> log(request.list(), outcome -> answer(outcome, exchange)));
     }
 
-    /// `rejection` is called on the lane with the reason for a rejection, or with empty once `next` is safe. A node
-    /// that is not the leader forwards the request.
-    public void change(NodeList next, Consumer<Optional<String>> rejection) {
+    private static void answer(CallOutcome<Applied> outcome, Exchange exchange) {
+        switch (outcome) {
+            case CallOutcome.Done<?> _ -> exchange.answer(Response.ok());
+            case CallOutcome.Rejected<?> rejected -> exchange.reject(ResponseCode.SYSTEM_ERROR, rejected.message());
+            case CallOutcome.Failure<?> unknown -> exchange.abandon(unknown.message());
+        }
+    }
+
+    /// Proposes a list for a caller that retries after any failure. `failure` receives empty once `next` is safe.
+    void change(NodeList next, Consumer<Optional<String>> failure) {
+        propose(next, outcome -> failure.accept(outcome.failureMessage()));
+    }
+
+    /// Proposes a list, through the leader if that is another node. Calls `whenKnown` on the lane.
+    public void propose(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         boolean isElsewhere =
                 !parts.leadership().isHere() && parts.leadership().leader().isPresent();
         if (!isElsewhere) {
-            log(next.toString(), rejection);
+            log(next.toString(), whenKnown);
             return;
         }
         // The leader may not have received a new node's disk report.
         var lack = disks.usage().objection(context.config().nodes().list(), next);
-        if (lack.isPresent()) rejection.accept(lack);
-        else passOn(next, rejection);
+        if (lack.isPresent()) whenKnown.accept(rejected(lack.get()));
+        else passOn(next, whenKnown);
     }
 
     /// Makes a change that no operator waits for. A rejection is logged, and the caller decides again later.
@@ -75,46 +83,40 @@ public final class ClusterMembers implements Feature {
         change(next, rejection -> rejection.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
     }
 
-    private void passOn(NodeList next, Consumer<Optional<String>> rejection) {
-        var fields = Fields.of("list", next.toString());
+    private void passOn(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
+        var request = new AdminRequest.ChangeNodes(next.toString());
         parts.router()
-                .askOwnShard(context, RequestCode.CHANGE_NODES, fields, answer -> rejection.accept(reported(answer)));
+                .submit(request, context.number(), context.lane(), result -> whenKnown.accept(request.outcome(result)));
     }
 
-    private static Optional<String> reported(Optional<Frame> answer) {
-        if (answer.isEmpty())
-            return Optional.of("the leader of the first broker name did not respond in time:"
-                    + " check whether the nodes are changing, and try again if not");
-        boolean isDone = answer.get().code() == ResponseCode.SUCCESS;
-        return isDone
-                ? Optional.empty()
-                : Optional.of(String.valueOf(answer.get().remark()));
+    private static CallOutcome<Applied> rejected(String message) {
+        return new CallOutcome.Rejected<>(CallOutcome.Reason.OTHER, message);
     }
 
-    private void log(String text, Consumer<Optional<String>> rejection) {
+    private static CallOutcome<Applied> outcomeOf(AppendOutcome appended) {
+        return appended == AppendOutcome.SAFE
+                ? CallOutcome.applied()
+                : new CallOutcome.Unconfirmed<>("the other nodes did not confirm the change in time");
+    }
+
+    private void log(String text, Consumer<CallOutcome<Applied>> whenKnown) {
         NodeList next;
         try {
             next = NodeList.parse(text);
         } catch (IllegalArgumentException e) {
-            rejection.accept(Optional.of("invalid node list: " + e.getMessage()));
+            whenKnown.accept(rejected("invalid node list: " + e.getMessage()));
             return;
         }
         var why = context.config().electsLeaders() ? notLeading().or(() -> objection(next)) : objection(next);
         if (why.isPresent()) {
-            rejection.accept(why);
+            whenKnown.accept(rejected(why.get()));
             return;
         }
         boolean isProposed = parts.machine()
                 .propose(
                         new NodesListed(context.config().clusterId(), next),
-                        parts.appender()
-                                .untilServed(
-                                        appended -> rejection.accept(
-                                                appended == AppendOutcome.SAFE
-                                                        ? Optional.empty()
-                                                        : Optional.of(
-                                                                "the other nodes did not confirm the change in time: try again"))));
-        if (!isProposed) rejection.accept(Optional.of("the leader is transferring leadership: try again"));
+                        parts.appender().untilServed(appended -> whenKnown.accept(outcomeOf(appended))));
+        if (!isProposed) whenKnown.accept(rejected("the leader is transferring leadership: try again"));
     }
 
     /// The data directories that may vote in the first shard now, by the numbers of their nodes.

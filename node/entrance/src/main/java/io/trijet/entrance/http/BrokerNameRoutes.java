@@ -61,10 +61,10 @@ record BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeLis
         });
         if (names().brokerNames().stream().noneMatch(known -> known.name().equals(name))) {
             LOG.info("broker={} asked for remote={}", name, ControlChanges.remote(request));
-            queries.changeNodes(nodes.get().withShard(name)).ifPresent(why -> {
-                throw new Problem(
-                        409, "Broker name not added", why, "GET /v1/broker-names lists the existing broker names");
-            });
+            Problem.requireApplied(
+                    queries.proposeNodes(nodes.get().withShard(name)),
+                    "Broker name not added",
+                    "GET /v1/broker-names lists the existing broker names");
         }
         send(response, names());
     }

@@ -17,6 +17,8 @@ import io.trijet.entrance.login.Person;
 import io.trijet.entrance.metrics.MessageLocator;
 import io.trijet.environment.NodeId;
 import io.trijet.environment.QueryCaller;
+import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.CallOutcome.Applied;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.message.MessageCodec;
@@ -165,9 +167,8 @@ public final class NodeQueries implements MessageLocator {
         return required(LONG, answer -> known().finishUpgrade(answer));
     }
 
-    /// Why the nodes stay as they are; empty if they will change.
-    Optional<String> changeNodes(NodeList next) {
-        return required(LONG, answer -> known().changeNodes(next, answer));
+    CallOutcome<Applied> proposeNodes(NodeList next) {
+        return required(LONG, answer -> known().proposeNodes(next, answer));
     }
 
     /// Why the nodes would stay as they are; empty if they would change.

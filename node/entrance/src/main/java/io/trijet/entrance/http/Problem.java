@@ -2,6 +2,7 @@
 package io.trijet.entrance.http;
 
 import io.trijet.api.answer.ProblemDetails;
+import io.trijet.protocol.CallOutcome;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -42,6 +43,18 @@ final class Problem extends RuntimeException {
     /// A query threw on a lane, which has logged the exception.
     static Problem failedQuery() {
         return new Problem(500, "Internal error", "the node failed to run the query", "see the node's log");
+    }
+
+    /// Throws unless the change was made: 409 with this title if it was rejected, and 504 if it may still take effect.
+    static void requireApplied(CallOutcome<?> outcome, String title, String hint) {
+        if (outcome instanceof CallOutcome.Rejected<?> rejected)
+            throw new Problem(409, title, rejected.message(), hint);
+        if (outcome instanceof CallOutcome.Failure<?> unknown)
+            throw new Problem(
+                    504,
+                    "Outcome not known",
+                    unknown.message() + "; the change may still take effect",
+                    "retry the request: it is idempotent");
     }
 
     static Problem notYet() {

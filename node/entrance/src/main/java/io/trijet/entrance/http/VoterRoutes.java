@@ -132,7 +132,7 @@ record VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig
 
     private void change(NodeList next, ServerRequest request) {
         LOG.info("nodes=\"{}\" asked for remote={}", next, ControlChanges.remote(request));
-        reject(queries.changeNodes(next));
+        Problem.requireApplied(queries.proposeNodes(next), "Nodes not changed", "GET /v1/voters lists the voters");
     }
 
     private static void reject(Optional<String> rejection) {

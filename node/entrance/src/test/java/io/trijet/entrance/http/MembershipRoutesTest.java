@@ -31,6 +31,24 @@ final class MembershipRoutesTest {
     }
 
     @Test
+    void a_change_that_no_majority_confirms_has_an_unknown_outcome_and_is_recorded() throws Exception {
+        // The leader must outlast the followers until the request has arrived.
+        cluster.start(directory, 3, "heartbeat=500ms", "election-timeout-min=5s", "election-timeout-max=8s");
+        cluster.passSeconds(60);
+        var leader = cluster.nodes(node -> node.leads("a")).getFirst();
+        leader.post("/v1/voters", "{'nodes':['n0','n1','n2'],'racks':{'n0':'x'}}")
+                .is(200);
+        cluster.nodes(node -> !node.leads("a")).forEach(node -> node.machine.pause());
+
+        leader.post("/v1/voters", "{'nodes':['n0','n1','n2'],'racks':{'n0':'y'}}")
+                .is(504, "may still take effect");
+
+        cluster.eventually(
+                () -> assertThat(leader.broker().parts().events().after(0, 0).toString())
+                        .contains("outcome unknown"));
+    }
+
+    @Test
     void a_node_is_removed_only_after_it_has_stopped_voting() throws Exception {
         var node = cluster.start(directory, 4);
         node.post("/v1/voters", "{'left':['n3']}").is(409, "n3 is still a voter");
