@@ -8,7 +8,7 @@ public record Address(String host, int port) {
         if (port < 0 || port > 65_535) throw new IllegalArgumentException("port must be 0 to 65535, was " + port);
     }
 
-    /// Reads `host:port`; the host may be a bracketed IPv6 literal.
+    /// Parses `host:port`; the host may be a bracketed IPv6 literal.
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0) throw new IllegalArgumentException("expected host:port, was '" + text + "'");

@@ -3,20 +3,20 @@ package io.trijet.environment;
 
 /// Monotonic time for timeouts, and wall-clock time for timestamps.
 public interface Clock {
-    /// Monotonic nanoseconds. Only differences have a meaning. Use this for timeouts.
+    /// Returns monotonic time in nanoseconds, for timeouts. Only differences between values are meaningful.
     long nanos();
 
-    /// Milliseconds since 1970 by the wall clock, which may jump. For message timestamps and people, never for
-    /// timeouts.
+    /// Returns wall-clock time in milliseconds since the epoch. It may jump, so use it for message timestamps and
+    /// display, never for timeouts.
     long wallMillis();
 
-    /// How long ago something was, at least, that this clock dated: maybe in an earlier process, and maybe while it
-    /// was wrong. What is deleted by its age must be older by this.
+    /// Returns a lower bound on the age of a timestamp taken from this clock, possibly by an earlier process or
+    /// while the clock was wrong. Age-based deletion must use this method.
     default long ageMillis(long datedMillis) {
         return wallMillis() - datedMillis;
     }
 
-    /// The local time zone's offset from UTC now: daily figures begin at local midnight.
+    /// Returns the local time zone's current offset from UTC. Daily statistics start at local midnight.
     default long zoneOffsetMillis() {
         return 0;
     }

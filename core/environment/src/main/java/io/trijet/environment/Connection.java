@@ -9,14 +9,14 @@ import java.util.List;
 /// Thread-safe. Each push is a whole frame, because another thread's may come between two pushes. Frames pushed from
 /// one thread are sent in order; frames pushed during one pass of a lane are sent together.
 public interface Connection {
-    /// The client's address.
+    /// Returns the client's address.
     Address remote();
 
-    /// Sends bytes, read before the call returns. Does nothing on a closed connection.
+    /// Sends `bytes`, which may be reused once the call returns. Does nothing on a closed connection.
     void push(MemorySegment bytes);
 
-    /// Sends `head` (read before the call returns) followed by the parts of `body`, which must stay valid until
-    /// `whenDone` runs. That runs once, on any thread, also when the connection is or gets closed.
+    /// Sends `head` followed by the parts of `body`. `head` may be reused once the call returns; `body` must stay
+    /// valid until `whenDone` runs. The callback runs once, on any thread, even if the connection is closed.
     default void push(MemorySegment head, List<MemorySegment> body, Runnable whenDone) {
         long bodyBytes = body.stream().mapToLong(MemorySegment::byteSize).sum();
         var whole = MemorySegment.ofArray(new byte[Math.toIntExact(head.byteSize() + bodyBytes)]);
@@ -26,11 +26,12 @@ public interface Connection {
         push(whole);
     }
 
-    /// Closes the connection and logs the reason. This also answers a sender: clients try another broker name
-    /// at once.
+    /// Closes the connection and logs the reason. A producer with a send in flight then retries on another broker
+    /// name immediately.
     void close(String why);
 
-    /// The node keeps a request of this size until `requestEnded`. A transport may stop reading while it keeps many.
+    /// Reports that the node holds a request of this size until `requestEnded` is called. The transport may stop
+    /// reading while many requests are outstanding.
     default void requestBegan(long bytes) {}
 
     default void requestEnded(long bytes) {}

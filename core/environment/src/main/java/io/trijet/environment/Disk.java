@@ -21,14 +21,13 @@ public interface Disk {
 
     boolean exists(String name);
 
-    /// The names of all files, sorted. Directories are not listed.
+    /// Returns the names of all files, sorted. Directories are not listed.
     List<String> names() throws IOException;
 
-    /// Replaces a small file so that after a crash the reader sees the old content or the new, whole. Durable on
-    /// return.
+    /// Atomically replaces a small file: after a crash it has either the old or the new content. Durable on return.
     void replace(String name, MemorySegment content) throws IOException;
 
-    /// The whole content of a small file.
+    /// Reads the whole content of a small file.
     MemorySegment read(String name) throws IOException;
 
     /// Renames a file and replaces any file of the new name. Durable after `fsyncNames`.
@@ -37,7 +36,7 @@ public interface Disk {
     /// Deletes a file if it exists. Durable after `fsyncNames`.
     void delete(String name) throws IOException;
 
-    /// Returns when every earlier creation, rename and deletion survives a power cut.
+    /// Fsyncs the directory, which makes every earlier creation, rename and deletion durable.
     void fsyncNames() throws IOException;
 
     /// Asynchronous form of `fsyncNames()`: `fsynced` runs on `lane`.
@@ -45,20 +44,20 @@ public interface Disk {
 
     boolean hasDirectory(String name);
 
-    /// A subdirectory, created (durably) if it is absent.
+    /// Returns a subdirectory, creating it durably if it is absent.
     Disk directory(String name) throws IOException;
 
-    /// Size of the medium in bytes.
+    /// Returns the size of the file system in bytes.
     long totalBytes() throws IOException;
 
-    /// Free space in bytes.
+    /// Returns the free space in bytes.
     long usableBytes() throws IOException;
 
-    /// True if existing bytes can be overwritten on a full disk. Copy-on-write file systems (btrfs, ZFS) need free
-    /// space even for that.
+    /// Returns whether existing bytes can be overwritten on a full disk. Copy-on-write file systems (btrfs, ZFS)
+    /// need free space even for that.
     boolean writesInPlace();
 
-    /// Locks the directory for this process until the process ends. False if another process holds the lock.
+    /// Locks the directory until this process exits. Returns false if another process holds the lock.
     boolean lock(String name, String holder) throws IOException;
 
     /// One open file, owned by the code that opened it. Calls from several threads must not overlap, except on
@@ -69,7 +68,7 @@ public interface Disk {
         /// Writes all of `bytes` at `position`; the file grows if they reach past its end.
         void write(long position, MemorySegment bytes) throws IOException;
 
-        /// Reads `target.byteSize()` bytes from `position`. Fails if the file ends before.
+        /// Reads `target.byteSize()` bytes from `position`. Fails if the file is too short.
         void read(long position, MemorySegment target) throws IOException;
 
         /// Returns when everything written before the call is durable (fsync). After a failure the file's
@@ -83,8 +82,8 @@ public interface Disk {
         /// unlikely to be read soon. `window` is the part of `map`'s result for that range.
         void releaseCache(long position, MemorySegment window) throws IOException;
 
-        /// Maps the first `size` bytes read-only; the file must have them. Later writes are visible. The
-        /// mapping ends with `arena`.
+        /// Maps the first `size` bytes read-only; the file must be at least that long. Later writes are visible.
+        /// The mapping is valid until `arena` is closed.
         MemorySegment map(long size, Arena arena) throws IOException;
 
         @Override
@@ -95,7 +94,7 @@ public interface Disk {
     interface Fsynced {
         void done();
 
-        /// The bytes may be on the disk, partly or not at all.
+        /// Called when the fsync fails. Any part of the data may or may not be on disk.
         void failed(IOException why);
 
         /// A step that follows a successful fsync.
@@ -103,7 +102,8 @@ public interface Disk {
             void run() throws IOException;
         }
 
-        /// Runs `next` after the fsync. `failed` receives the exception of the fsync or of `next`.
+        /// Returns a callback that runs `next` after the fsync. `failed` receives any exception from the fsync or
+        /// from `next`.
         static Fsynced then(Next next, Consumer<IOException> failed) {
             return new Fsynced() {
                 @Override

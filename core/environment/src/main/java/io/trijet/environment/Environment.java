@@ -19,7 +19,7 @@ public record Environment(
         Optional<ObjectStorage> objects,
         MemoryBudget memory,
         Tuning tuning) {
-    /// Without object storage, and with the budget of the default heap and the standard tuning.
+    /// Creates an environment without object storage, with the default memory budget and the standard tuning.
     public Environment(
             Clock clock,
             Function<String, Lane> lanes,

@@ -6,36 +6,38 @@ package io.trijet.environment;
 /// State owned by a lane is accessed only by tasks on that lane, so it needs no locks. A task that throws terminates
 /// the lane: its state is no longer trusted, and the lane's creator stops the node.
 public interface Lane {
-    /// Enqueues internal work, such as completions and messages from other members; it is never rejected. Any
-    /// thread. If a task posts another, nothing else runs in between: long work continues with `yieldThen`.
+    /// Enqueues internal work, such as completions and messages from other members; it is never rejected.
+    /// Thread-safe. If a task posts another, nothing else runs in between, so long-running work must use
+    /// `yieldThen`.
     void post(Runnable task);
 
-    /// Enqueues a client's work. False when the lane is full: the caller must notify the client. Any thread.
+    /// Enqueues a client's work. Returns false if the lane is full; the caller must then notify the client.
+    /// Thread-safe.
     boolean offer(Runnable task);
 
-    /// Runs `task` once at the end of the current pass, after the work that is ready now. This is where a pass
-    /// batches its writes, fsyncs, sends and responses. On the lane only. A task deferred by a deferred task
-    /// belongs to the next pass.
+    /// Runs `task` once at the end of the current event loop pass, after the work that is ready now. Used to batch
+    /// writes, fsyncs, sends and responses. A task deferred by a deferred task runs in the next pass. Must be
+    /// called on the lane.
     void defer(Runnable task);
 
-    /// Yields: runs `rest` after the lane has read its sockets, looked at its timers and done what was ready.
-    /// Work whose length depends on data continues this way, in steps of well under a millisecond, so that
-    /// heartbeats and requests wait for a few steps at most (`YieldedTasks`). On the lane only.
+    /// Runs `rest` after the lane has polled its sockets and timers and run the ready tasks. Work whose duration
+    /// depends on the data continues this way, in steps of well under a millisecond, so that heartbeats and
+    /// requests wait for a few steps at most (`YieldedTasks`). Must be called on the lane.
     void yieldThen(Runnable rest);
 
-    /// Runs `task` at or after `deadlineNanos` of the environment's clock. On the lane only.
+    /// Runs `task` at or after `deadlineNanos` of the environment's clock. Must be called on the lane.
     Timer at(long deadlineNanos, Runnable task);
 
-    /// Reports an exception that was caught and failed only this request. A server counts and logs it, and goes on.
-    /// In the simulator it fails the run, as if nobody had caught it. Any thread.
+    /// Reports a caught exception that failed only this request. A server counts and logs it, and continues. The
+    /// simulator fails the run, as for an uncaught exception. Thread-safe.
     void requestFailed(String request, Throwable fault);
 
-    /// True on the lane itself. For assertions.
+    /// Returns whether the caller is running on this lane. Intended for assertions.
     boolean isCurrent();
 
     /// A scheduled task.
     interface Timer {
-        /// Keeps the task from running, unless it already ran. Idempotent.
+        /// Cancels the task, unless it has already run. Idempotent.
         void cancel();
     }
 }

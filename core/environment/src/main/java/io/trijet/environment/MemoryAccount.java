@@ -16,12 +16,13 @@ public final class MemoryAccount {
         this.share = share;
     }
 
-    /// True if the share, with all its accounts, can hold so many more bytes.
+    /// Returns whether the share, counting all its accounts, has room for `bytes` more.
     public boolean hasRoom(long bytes) {
         return budget.hasRoom(share, bytes);
     }
 
-    /// Counts the bytes, also beyond the limit: callers that can reject their work ask `hasRoom` first.
+    /// Adds `bytes` to the account, even beyond the limit. Callers that can reject their work check `hasRoom`
+    /// first.
     public void reserve(long bytes) {
         held.addAndGet(bytes);
         budget.add(share, bytes);
@@ -31,7 +32,7 @@ public final class MemoryAccount {
         reserve(-bytes);
     }
 
-    /// For a component that knows its total.
+    /// Sets the account's total, for components that track their own size.
     public void set(long bytes) {
         budget.add(share, bytes - held.getAndSet(bytes));
     }
@@ -40,7 +41,7 @@ public final class MemoryAccount {
         return held.get();
     }
 
-    /// See `MemoryBudget.reject`.
+    /// Counts a rejection for this account's share, and returns the error message for the client.
     public String reject() {
         return budget.reject(share);
     }

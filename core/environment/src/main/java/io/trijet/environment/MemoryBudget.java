@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// Half of what `STATE` leaves unused is lent to connections, and then to polls. Only these can return memory when the
 /// state grows: a poll ends within seconds, and a connection can be closed.
 public final class MemoryBudget {
-    /// The heap of the smallest node that the launcher and the Helm chart start.
+    /// The smallest heap size with which the launcher and the Helm chart start a node.
     public static final long DEFAULT_HEAP_BYTES = 256L << 20;
 
     private static final int HEAP_PERCENT = 70;
@@ -30,7 +30,7 @@ public final class MemoryBudget {
         this.heapBytes = heapBytes;
     }
 
-    /// A new budget for the default heap.
+    /// Creates a budget for the default heap size.
     public static MemoryBudget standard() {
         return new MemoryBudget(DEFAULT_HEAP_BYTES);
     }
@@ -44,7 +44,7 @@ public final class MemoryBudget {
         return new MemoryAccount(this, share);
     }
 
-    /// The account in `CLIENTS` for the objects of all connections. Its owner must free the `overdueBytes`.
+    /// Returns the `CLIENTS` account for all connection objects. Its owner must free `overdueBytes`.
     public MemoryAccount connections() {
         return connections;
     }
@@ -53,7 +53,8 @@ public final class MemoryBudget {
         return used.get(slot(share));
     }
 
-    /// What the share may hold now: its own part and, if it is pooled, what the others leave of the pool.
+    /// Returns the share's current limit: its own allocation plus, if it is pooled, the part of the pool that other
+    /// shares do not use.
     public long limitBytes(MemoryShare share) {
         if (share.kind != MemoryShare.Kind.POOLED) return share.reservedBytes(heapBytes);
         long pool = poolBytes();
@@ -65,7 +66,7 @@ public final class MemoryBudget {
         return heapBytes / 100 * POOL_PERCENT;
     }
 
-    /// What a pooled share may hold outside the pool, with its loan.
+    /// Returns a pooled share's allocation outside the pool, including memory borrowed from `STATE`.
     private long ownBytes(MemoryShare share) {
         long reserved = share.reservedBytes(heapBytes);
         if (share == MemoryShare.REQUESTS) return reserved;
@@ -74,7 +75,8 @@ public final class MemoryBudget {
         return reserved + (share == MemoryShare.CLIENTS ? ofConnections : loan - ofConnections);
     }
 
-    /// What connections must free because their loan has shrunk. They keep it for as long as the heap has room.
+    /// Returns the bytes that connections must free because less memory can now be borrowed from `STATE`. Returns 0
+    /// while the heap as a whole has room.
     public long overdueBytes() {
         long heapExcess = -(heapBytes / 100 * HEAP_PERCENT);
         for (var share : MemoryShare.values())

@@ -22,10 +22,10 @@ public enum MemoryShare {
     /// Network buffers of the connections between nodes.
     MEMBERS(60, Kind.OFF_HEAP);
 
-    /// Where a share's memory comes from.
+    /// The source of a share's memory.
     enum Kind {
         FIXED,
-        /// May also use the part of the heap that all such shares have in common.
+        /// The share may also use the heap pool common to all pooled shares.
         POOLED,
         OFF_HEAP
     }
@@ -38,17 +38,17 @@ public enum MemoryShare {
         this.kind = kind;
     }
 
-    /// The name in metrics and error messages.
+    /// Returns the share's name in metrics and error messages.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// The bytes that are set aside for this share on a node with this heap.
+    /// Returns the bytes reserved for this share on a node with the given heap size.
     public long reservedBytes(long heapBytes) {
         return heapBytes / 100 * percent;
     }
 
-    /// The smallest heap that sets so many bytes aside for this share.
+    /// Returns the smallest heap size that reserves `bytes` for this share.
     public long heapBytesFor(long bytes) {
         return Math.ceilDiv(bytes, percent) * 100;
     }

@@ -3,7 +3,7 @@ package io.trijet.environment;
 
 /// Records metrics. Each module lists its metrics in one enum.
 public interface Meter {
-    /// Records nothing: for commands that open a log and expose no metrics.
+    /// A meter that records nothing, for commands that open a log but expose no metrics.
     Meter NONE = new Meter() {
         @Override
         public void add(Metric metric, long amount) {}

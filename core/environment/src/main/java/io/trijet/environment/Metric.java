@@ -3,7 +3,7 @@ package io.trijet.environment;
 
 /// A metric: its name, kind, unit and meaning. Each module lists its metrics in one enum.
 public interface Metric {
-    /// The constant's name, from the enum.
+    /// Returns the name of the enum constant.
     String name();
 
     Definition definition();
@@ -20,10 +20,10 @@ public interface Metric {
         return definition().meaning;
     }
 
-    /// Kind, unit and meaning of a metric. `meaning` is one sentence for people, shown to scrapers.
+    /// The kind, unit and meaning of a metric. `meaning` is the one-sentence help text exposed to scrapers.
     record Definition(Kind kind, Unit unit, String meaning) {}
 
-    /// The kind decides which method of `Meter` records the metric: `add`, `set` or `observe`.
+    /// The type of a metric, which determines the `Meter` method that records it: `add`, `set` or `observe`.
     enum Kind {
         COUNTER,
         GAUGE,

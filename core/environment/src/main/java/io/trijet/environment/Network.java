@@ -14,31 +14,31 @@ public interface Network {
     /// unreachable.
     String JOINING = "cluster joining";
 
-    /// Sends one message: `head` followed by `body`. Never blocks and never throws: a message that cannot be
-    /// sent counts as lost. Both are read before the call returns. Any thread.
+    /// Sends one message: `head` followed by `body`. Never blocks or throws: a message that cannot be sent counts
+    /// as lost. Both buffers may be reused once the call returns. Thread-safe.
     void send(NodeId to, String channel, MemorySegment head, MemorySegment body);
 
     /// Registers the one receiver of a channel (a shard's name, or a name that the node itself uses).
     void onReceive(String channel, Lane lane, Receiver receiver);
 
-    /// Bytes given to `send` for this member and not sent yet. Replicators stop sending at a limit.
+    /// Returns the bytes queued for this member and not yet sent. Replicators pause when this reaches a limit.
     long queuedBytes(NodeId to);
 
-    /// This node is a member from now on, and is found at this address. Any thread.
+    /// Adds a member that is reachable at `address`. Thread-safe.
     void admit(NodeId member, Address address);
 
-    /// It is a member no more: its connection is closed. Any thread.
+    /// Removes a member and closes its connection. Thread-safe.
     void dismiss(NodeId member);
 
     /// Receives the messages of one channel, on the channel's lane.
     interface Receiver {
-        /// The bytes are valid during the call only.
+        /// Called for each incoming message. The bytes are valid only during the call.
         void received(NodeId from, MemorySegment message);
 
-        /// A connection to this member was made: messages may get through from now on.
+        /// Called when a connection to the member is established, so that messages can be delivered.
         default void connected(NodeId member) {}
 
-        /// The connection to this member broke: its process died, or a cut was noticed.
+        /// Called when the connection to the member breaks, because its process died or a partition was detected.
         default void lost(NodeId member) {}
     }
 }

@@ -10,7 +10,7 @@ public record NodeId(String name) implements Comparable<NodeId> {
         return name.compareTo(other.name);
     }
 
-    /// Written out, because the generated methods are slow without the optimizing compiler.
+    /// Implemented explicitly, because a record's generated methods are slow without the optimizing compiler.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeId node && name.equals(node.name);

@@ -13,18 +13,19 @@ public interface ObjectStorage {
     /// later read returns the same bytes as the content.
     void put(String name, Content content, Lane lane, Answer<Long> answer);
 
-    /// Reads at most `bytes` of an object from `position` on. Fewer if it ends before.
+    /// Reads up to `bytes` bytes of an object, starting at `position`. Returns fewer at the end of the object.
     void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer);
 
-    /// Deletes an object if it is there. The answer is its name.
+    /// Deletes an object if it exists. The result is its name.
     void delete(String name, Lane lane, Answer<String> answer);
 
-    /// Bytes that become an object. The storage reads them from the beginning to the end, once or more often, on
-    /// threads of its own, one at a time, and then closes them.
+    /// The content of an object to upload. The storage reads it sequentially, possibly more than once, on its own
+    /// threads but never concurrently, and then closes it.
     interface Content extends AutoCloseable {
         long bytes();
 
-        /// Fails if the bytes are not what they should be: then there must be no object.
+        /// Reads the content at `position` into `target`. Throws if the data is corrupt, in which case the object
+        /// must not be created.
         void read(long position, MemorySegment target) throws IOException;
 
         @Override
@@ -35,7 +36,7 @@ public interface ObjectStorage {
     interface Answer<T> {
         void came(T result);
 
-        /// The exception's message says what the operator should do.
+        /// Called when the operation fails. The exception's message says what the operator should do.
         void failed(IOException why);
     }
 }

@@ -7,10 +7,12 @@ import java.util.function.Function;
 /// The caller of an operator's read-only query. Called on the shard's lane, with the result or with `failed`.
 @FunctionalInterface
 public interface QueryCaller<T> extends Consumer<T> {
-    /// A step of the query threw, which is counted and logged. A caller that ignores this runs into its time limit.
+    /// Called when a step of the query throws; the exception is counted and logged. A caller that ignores this call
+    /// times out.
     default void failed() {}
 
-    /// A caller that passes its result on to this one through `change`, and its failure as it is.
+    /// Returns a caller that converts its result with `change` and passes it to this caller. Failures are passed on
+    /// unchanged.
     default <S> QueryCaller<S> through(Function<S, T> change) {
         var next = this;
         return new QueryCaller<>() {

@@ -11,10 +11,11 @@ import java.util.ArrayDeque;
 /// starves the other. Oldest first; a task that yields again goes to the back, so long-running tasks share a turn.
 /// Owned by the loop's thread.
 public final class YieldedTasks {
-    /// Shortest time of a turn, even if the loop has little else to do.
+    /// The minimum time slice for yielded tasks, even if the loop has little else to do.
     static final long SHORTEST_TURN_NANOS = 1_000_000;
 
-    /// Longest time of a turn, however busy the loop is: a small part of a heartbeat interval.
+    /// The maximum time slice for yielded tasks, however busy the loop is: a small fraction of a heartbeat
+    /// interval.
     static final long LONGEST_TURN_NANOS = 10_000_000;
 
     private final Clock clock;
@@ -34,7 +35,7 @@ public final class YieldedTasks {
         tasks.add(task);
     }
 
-    /// Runs tasks until the turn's time is over, at least one.
+    /// Runs at least one queued task, and continues until the time slice ends.
     public void takeTurn() {
         long beginNanos = clock.nanos();
         long elsewhereNanos = beginNanos - lastTurnEndNanos;
