@@ -9,12 +9,13 @@ import java.util.SortedMap;
 /// The consumer groups' backlog on each replica of this node, as last computed. The cost grows with the number of
 /// offsets, so it is computed off the lanes, from the node's view. Thread-safe.
 public final class Backlogs {
-    /// The group has been at `queueOffset` for so long, although messages wait there.
-    /// For `heldMillis`, its oldest popped and unacknowledged message has been at `heldOffset`; -1 is none.
+    /// A group's lack of progress in one queue. Its offset has stayed at `queueOffset` for `millis`, although
+    /// messages are waiting. Its oldest popped and unacknowledged message has been at `heldOffset` (-1 if none) for
+    /// `heldMillis`.
     public record Standstill(long queueOffset, long millis, long heldOffset, long heldMillis) {}
 
-    /// `lag` is the sum of all groups, or -1. `standing` is by group; `longest` has a few of these groups, each with
-    /// the time of its longest standstill.
+    /// The backlog of one shard. `lag` is the total lag of all groups, or -1 if unknown. `standing` holds the
+    /// stalled queues by group; `longest` maps a few of those groups to the duration of their longest stall.
     public record Backlog(long lag, Map<String, Map<QueueKey, Standstill>> standing, SortedMap<String, Long> longest) {
         private static final Backlog UNKNOWN = new Backlog(-1, Map.of(), Collections.emptySortedMap());
     }

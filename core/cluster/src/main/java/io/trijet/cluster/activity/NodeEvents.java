@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// The most recent events on this node since startup, for operators. Thread-safe.
 public final class NodeEvents {
-    /// Events that read the same are one if they lie so close.
+    /// The time window within which identical events are treated as duplicates.
     public static final long SAME_WITHIN_MILLIS = 5_000;
 
     static final Tunable MAX_EVENTS = new Tunable("NodeEvents.MAX_EVENTS", 500, 1);
     static final int MAX_CHARS = 500;
 
-    /// What an event is about.
+    /// The subject of an event.
     public enum Kind {
         LEADER,
         NODE,
@@ -45,13 +45,13 @@ public final class NodeEvents {
         return startedMillis;
     }
 
-    /// `who` has done it just now.
+    /// Records an event at the current time; `who` is the user that caused it.
     public void add(Kind kind, String text, String who) {
         add(clock.wallMillis(), kind, text, who);
     }
 
-    /// `who` is empty for what nobody did. What repeats the last event at once is left out, so that a thousand dead
-    /// letters that are redriven do not push out all else.
+    /// Records an event; `who` is empty if no user caused it. An immediate duplicate of the last event is dropped,
+    /// so that redriving a thousand dead letters does not evict all other events.
     public void add(long atMillis, Kind kind, String text, String who) {
         events.updateAndGet(before -> {
             if (!before.isEmpty() && repeats(before.getLast(), atMillis, text, who)) return before;
@@ -73,7 +73,8 @@ public final class NodeEvents {
         return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
     }
 
-    /// Those with a higher number, the oldest first. All, if the number is of another start of the node.
+    /// Returns the events numbered above `number`, oldest first. Returns all events if `ofStartMillis` is not this
+    /// process's start time, because numbers restart with the node.
     public List<NodeActivity.Event> after(long ofStartMillis, long number) {
         long known = ofStartMillis == startedMillis ? number : 0;
         return Objects.requireNonNull(events.get()).stream()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// What a node records for its operators: events, and stalled consumer groups.
+/// Information that a node records for its operators: events and stalled consumer groups.
 @NullMarked
 package io.trijet.cluster.activity;
 

@@ -3,10 +3,10 @@ package io.trijet.cluster.config;
 
 /// Mode of access control: what happens to requests without permission.
 public enum AccessMode {
-    /// Nothing is checked.
+    /// Permissions are not checked.
     DISABLED,
-    /// They are served and logged: to see what would fail before it does.
+    /// Unauthorized requests are served and logged, to show what enforcement would reject.
     PERMISSIVE,
-    /// They are rejected.
+    /// Unauthorized requests are rejected.
     ENFORCING
 }

@@ -16,11 +16,12 @@ import java.util.stream.Collectors;
 public record AddedShard(String name, Stage stage, SortedMap<Integer, String> founders) {
     static final String PREFIX = "broker=";
 
-    /// In this order, and never back.
+    /// The stages of adding a shard, in order. A shard never returns to an earlier stage.
     public enum Stage {
-        /// Each node opens a log for it. It is not advertised to clients.
+        /// The nodes are opening the shard's log. The shard is not yet advertised to clients.
         COMING,
-        /// Consumers may read its queues, producers do not know them yet: so nobody misses the first messages.
+        /// The shard's queues are advertised to consumers but not yet to producers, so that no consumer misses the
+        /// first messages.
         READABLE,
         OPEN
     }

@@ -7,19 +7,19 @@ import java.util.Optional;
 
 /// The shards added since the cluster was formed, as seen by a process that has `shards`. Thread-safe.
 public record AddedShards(List<String> shards, ClusterNodes nodes) {
-    /// Empty for a shard that the cluster was formed with.
+    /// Returns the added shard with this number, or empty if it is one of the cluster's original shards.
     public Optional<AddedShard> of(int shardNumber) {
         for (var shard : nodes.list().added())
             if (shard.name().equals(shards.get(shardNumber))) return Optional.of(shard);
         return Optional.empty();
     }
 
-    /// Whether the shard is still hidden from clients, because some node may not have it.
+    /// Returns whether the shard is still hidden from clients, because some node may not have opened it.
     public boolean isComing(int shardNumber) {
         return of(shardNumber).filter(shard -> shard.stage() == Stage.COMING).isPresent();
     }
 
-    /// All shards that are advertised to clients.
+    /// Returns the shards that are advertised to clients.
     public List<String> open() {
         if (nodes.list().added().isEmpty()) return shards;
         var coming = nodes.list().shards(Stage.COMING);
@@ -28,8 +28,9 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 : shards.stream().filter(shard -> !coming.contains(shard)).toList();
     }
 
-    /// The same for a change that is appended after `logged`, which may not be safe yet. A shard that this list opens
-    /// has already been given its topics and groups, and the change must keep them.
+    /// Returns the shards that count as open for a change appended after the node list `logged`, which may be
+    /// uncommitted. A shard that this list opens has already been given its topics and groups, and the change must
+    /// keep them.
     public List<String> openAfter(NodeList logged) {
         var open = open();
         return shards.stream()
@@ -38,7 +39,7 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 .toList();
     }
 
-    /// Those that this process has yet to open.
+    /// Returns the added shards that this process has not opened yet.
     public List<String> lacking() {
         var added = nodes.list().added();
         if (added.isEmpty() || shards.contains(added.getLast().name())) return List.of();
@@ -48,13 +49,14 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 .toList();
     }
 
-    /// Whether this process lacks a shard that clients know: it was away all the time while that came.
+    /// Returns whether this process lacks a shard that is already advertised to clients, which happens if the node
+    /// was down while the shard was added.
     public boolean areMissed() {
         var coming = nodes.list().shards(Stage.COMING);
         return lacking().stream().anyMatch(name -> !coming.contains(name));
     }
 
-    /// How many shards the cluster has by this list, of which this process may lack the last ones.
+    /// Returns the cluster's shard count according to `list`, including shards that this process has not opened.
     public int count(NodeList list) {
         long lacking = list.added().stream()
                 .filter(shard -> !shards.contains(shard.name()))

@@ -14,9 +14,9 @@ public record AdmissionDelays(Duration shut, Duration open, Duration meet) {
         check("meet", meet);
     }
 
-    /// A cut-off leader's clients are closed after 1.35 s, including the silence that makes a member
-    /// suspect: the official client waits 3 s for a send. A single heartbeat, which makes a member alive
-    /// for 0.35 s, changes nothing.
+    /// Returns the default delays. An isolated leader disconnects its clients after 1.35 s, including failure
+    /// detection, which is within the official client's send timeout of 3 s. A single heartbeat, which marks a
+    /// member alive for 0.35 s, has no effect.
     public static AdmissionDelays standard() {
         return new AdmissionDelays(Duration.ofSeconds(1), Duration.ofMillis(500), Duration.ofSeconds(5));
     }

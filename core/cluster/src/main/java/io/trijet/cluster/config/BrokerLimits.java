@@ -25,17 +25,18 @@ public final class BrokerLimits {
         return DEFAULTS;
     }
 
-    /// Bytes, nanoseconds, or a number of things, as `Limit.unit` says.
+    /// Returns the limit's value as bytes, nanoseconds or a count, depending on `Limit.unit`.
     public long get(Limit limit) {
         return Objects.requireNonNull(values.get(limit));
     }
 
-    /// Of a limit that counts things.
+    /// Returns the value of a limit whose unit is `COUNT`.
     public int count(Limit limit) {
         return (int) get(limit);
     }
 
-    /// Throws `IllegalArgumentException` with the limit's name if the value is out of its range.
+    /// Returns a copy with one limit changed. Throws `IllegalArgumentException`, naming the limit, if the value is
+    /// out of range.
     public BrokerLimits with(Limit limit, long value) {
         limit.check(value);
         var changed = new EnumMap<>(values);

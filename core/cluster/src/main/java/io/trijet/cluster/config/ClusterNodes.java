@@ -15,7 +15,7 @@ public final class ClusterNodes {
     private final List<Member> configured;
     private volatile Known known;
 
-    /// `numbered` has also those that have left.
+    /// A node list and its members. `numbered` also includes the nodes that have left.
     private record Known(NodeList list, List<Member> numbered, List<Member> present) {}
 
     public ClusterNodes(List<Member> configured) {
@@ -23,7 +23,7 @@ public final class ClusterNodes {
         known = new Known(NodeList.AS_FORMED, this.configured, this.configured);
     }
 
-    /// An older list, or the same, changes nothing.
+    /// Adopts `list` if it is newer than the current node list.
     public void become(NodeList list) {
         if (list.number() <= known.list().number()) return;
         var numbered = list.nodes().stream().map(this::member).toList();
@@ -33,7 +33,8 @@ public final class ClusterNodes {
         known = new Known(list, numbered, List.copyOf(present));
     }
 
-    /// A machine that moved has its new address in the configuration. All others are taken to have the usual ports.
+    /// Resolves a listed node's addresses. The configuration takes precedence, because it has the new address of a
+    /// machine that moved. Other nodes are assumed to use the standard port layout.
     private Member member(NodeList.Listed listed) {
         for (var member : configured) if (member.node().equals(listed.node())) return member;
         var address = listed.address();
@@ -44,39 +45,39 @@ public final class ClusterNodes {
                 new Address(address.host(), nameServer));
     }
 
-    /// The most recently received list.
+    /// Returns the most recently received node list.
     public NodeList list() {
         return known.list();
     }
 
-    /// Whether the node is to have the messages of the shard with this number.
+    /// Returns whether the node is assigned a replica of the shard.
     public boolean keeps(int shard, NodeId node) {
         return known.list().keeps(shard, node);
     }
 
-    /// Whether the node keeps the shard, and is not one of those that follow it without a vote for good.
+    /// Returns whether the node is assigned a replica of the shard and is not a permanent learner in it.
     boolean mayLead(int shard, NodeId node) {
         return known.list().mayLead(shard, node);
     }
 
-    /// Those that have not left, in the order of their numbers.
+    /// Returns the members that have not left, ordered by node number.
     public List<Member> present() {
         return known.present();
     }
 
-    /// Those that were configured, whatever has become of them.
+    /// Returns the members in the configuration file, regardless of later membership changes.
     List<Member> configured() {
         return configured;
     }
 
-    /// Also one that has left: somebody may still speak of it.
+    /// Looks up a member. Also finds nodes that have left, because references to them may remain.
     Optional<Member> find(NodeId node) {
         return known.numbered().reversed().stream()
                 .filter(member -> member.node().equals(node))
                 .findFirst();
     }
 
-    /// -1 for a stranger.
+    /// Returns the node's number, or -1 if the node is unknown.
     int numberOf(NodeId node) {
         var numbered = known.numbered();
         for (int number = numbered.size() - 1; number >= 0; number--)
@@ -84,7 +85,7 @@ public final class ClusterNodes {
         return -1;
     }
 
-    /// By number, without those that have left.
+    /// Returns the nodes indexed by number, with an empty entry for each node that has left.
     public List<Optional<NodeId>> numbered() {
         var now = known;
         if (now.list().isAsFormed())

@@ -16,7 +16,7 @@ public record DelayLevels(List<Duration> delays) {
             new Unit('m', Duration.ofMinutes(1)),
             new Unit('s', Duration.ofSeconds(1)));
 
-    /// Those of RocketMQ. Needs the units above.
+    /// RocketMQ's default levels. Must be declared after `UNITS`, which `parse` uses.
     public static final DelayLevels DEFAULT = parse("1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h");
 
     private record Unit(char letter, Duration length) {}
@@ -31,7 +31,7 @@ public record DelayLevels(List<Duration> delays) {
                         + DelayLimits.LONGEST.toDays() + "d, was " + delay);
     }
 
-    /// Reads `1s 5s 10m 2h 1d`: a number and its unit for each level.
+    /// Parses a list such as `1s 5s 10m 2h 1d`, with a number and a unit for each level.
     public static DelayLevels parse(String text) {
         var delays = new ArrayList<Duration>();
         for (var part : text.strip().split("\\s+", -1)) delays.add(delay(part));
@@ -49,7 +49,7 @@ public record DelayLevels(List<Duration> delays) {
         return UNITS.stream().filter(unit -> unit.letter == letter).findFirst();
     }
 
-    /// What this level waits. Above the last one there is nothing but that.
+    /// Returns the delay of a level. A level above the highest one gets the highest level's delay.
     public Duration of(int level) {
         return delays.get(clamp(level) - 1);
     }
@@ -58,7 +58,7 @@ public record DelayLevels(List<Duration> delays) {
         return Math.clamp(level, 1, delays.size());
     }
 
-    /// As `parse` reads it.
+    /// Returns the levels in the format that `parse` accepts.
     @Override
     public String toString() {
         return delays.stream().map(DelayLevels::text).collect(Collectors.joining(" "));

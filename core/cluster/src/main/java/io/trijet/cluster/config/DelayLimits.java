@@ -11,7 +11,7 @@ import java.util.Optional;
 /// number of attempts. With `recallMessages`, a producer may cancel a pending message.
 public record DelayLimits(
         DelayLevels levels, Duration maxDelay, Optional<Duration> retryDelay, boolean recallMessages) {
-    /// Ten years.
+    /// The upper bound of any delay: ten years.
     static final Duration LONGEST = Duration.ofDays(3650);
 
     private static final Duration LONGEST_RETRY = Duration.ofHours(1);

@@ -40,45 +40,45 @@ public enum Limit {
             4L << 30,
             "kept messages on a node's disk, per broker name,"
                     + " above which the oldest are stored only in the archive, if there is one"),
-    /// A pull is answered with at most so many messages.
+    /// The maximum number of messages in a pull response.
     MAX_PULL_MESSAGES(32, 10_000, ""),
-    /// A pull is answered with at most so many bytes, or with one message.
+    /// The maximum size of a pull response; a single message may exceed it.
     MAX_PULL_BYTES(256 << 10, 8 << 20, ""),
-    /// A filter looks at no more messages for one answer.
+    /// The maximum number of messages that a filter scans for one response.
     MAX_PULL_SCANNED(16_384, 1 << 20, ""),
-    /// A consumer that lags this far behind the end of the log is redirected to a follower.
+    /// The lag behind the log end at which a consumer is redirected to a follower.
     FOLLOWER_READ_BYTES(512L << 20, ""),
-    /// After so much log there is a checkpoint of the state, whatever `CHECKPOINT_INTERVAL` says.
+    /// The log growth that triggers a checkpoint, regardless of `CHECKPOINT_INTERVAL`.
     CHECKPOINT_LOG_BYTES(256L << 20, ""),
     CHECKPOINT_INTERVAL(Duration.ofSeconds(5), Duration.ofHours(1)),
-    /// How often the log is looked at for what it no longer needs.
+    /// The interval between log retention checks.
     RETENTION_INTERVAL(Duration.ofSeconds(10), Duration.ofHours(1)),
-    /// How long a send waits to become safe where that is not decided by a majority. Stock clients give up after 3 s.
+    /// How long a send waits to be committed in the modes that use no quorum. Official clients time out after 3 s.
     SLAVE_TIMEOUT(Duration.ofMillis(2500), Duration.ofSeconds(5)),
-    /// For how long consumer offsets are gathered before they are logged.
+    /// How long consumer offset commits are batched before they are appended to the log.
     OFFSET_BATCH(Duration.ofMillis(200), Duration.ofSeconds(10)),
     /// How long a pull waits for messages. The official client gives up after 30 s.
     MAX_PULL_HOLD(Duration.ofSeconds(20), Duration.ofSeconds(25)),
-    /// After such a silence a client is forgotten.
+    /// The time without a heartbeat after which a client's registration expires.
     CLIENT_EXPIRY(Duration.ofMinutes(2), Duration.ofHours(1)),
     /// How long a send may wait behind others of its connection. Official clients give up after 3 s.
     MAX_SEND_WAIT(Duration.ofMillis(1500), Duration.ofDays(3650)),
     /// How long a send waits for a leader.
     SEND_PARKING(Duration.ofSeconds(2), Duration.ofMillis(2900)),
-    /// A forwarded request is answered within this time of its arrival, or its connection is closed: official
-    /// clients give up after 3 s.
+    /// The time from a forwarded request's arrival until it must have a response; otherwise its connection is
+    /// closed. Official clients time out after 3 s.
     REQUEST_BUDGET(Duration.ofMillis(2500), Duration.ofMillis(2900)),
-    /// The replicas of a node that is down for this long are rebuilt on other nodes.
+    /// How long a node must be down before its replicas are rebuilt on other nodes.
     REPAIR_AFTER(Duration.ofMinutes(30), Duration.ofDays(3650)),
-    /// Replicas move when disk usage has been uneven for this long.
+    /// How long disk usage must be uneven before replicas are moved.
     BALANCE_AFTER(Duration.ofMinutes(10), Duration.ofDays(3650)),
-    /// When a cluster has had too few broker names for its nodes for so long, it gets more.
+    /// How long a cluster must have too few broker names for its nodes before more are added.
     ADD_BROKER_NAMES_AFTER(Duration.ofSeconds(30), Duration.ofDays(3650)),
     /// The longest interval at which a client refreshes its routes or rebalances its queues.
     ROUTE_REFRESH(Duration.ofSeconds(30), Duration.ofHours(1)),
-    /// For how long an object stays in the archive after the cluster has stopped needing it: backups still do.
+    /// How long an object stays in the archive after the cluster stops using it, because backups may still need it.
     ARCHIVE_GRACE(Duration.ofDays(7), Duration.ofDays(3650)),
-    /// For how long consumers' offsets are validated after a generation has begun.
+    /// How long consumer offsets are validated after a new generation starts.
     VALIDATE_OFFSETS_FOR(Duration.ofDays(7), Duration.ofDays(3650)),
     /// How long a route request waits for an election.
     ROUTE_HOLD(Duration.ofSeconds(2), Duration.ofMillis(2900));
@@ -114,7 +114,7 @@ public enum Limit {
         this.meaning = meaning;
     }
 
-    /// The name in error messages and in the configuration.
+    /// Returns the limit's name in error messages and in the configuration.
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -123,12 +123,12 @@ public enum Limit {
         return unit;
     }
 
-    /// The default.
+    /// Returns the default value.
     public long standard() {
         return standard;
     }
 
-    /// For people; empty if the configuration has no key for it.
+    /// Returns a human-readable description, or an empty string if the limit has no configuration key.
     public String meaning() {
         return meaning;
     }

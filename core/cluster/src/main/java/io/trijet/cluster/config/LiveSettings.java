@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class LiveSettings {
     private static final Logger logger = LoggerFactory.getLogger(LiveSettings.class);
 
-    /// What was set while the cluster ran, by key: for all nodes, and for this one, which counts more.
+    /// The settings changed at runtime, by key. The values for this `node` override those for the whole `cluster`.
     public record Changes(Map<String, String> cluster, Map<String, String> node) {
         public static final Changes NONE = new Changes(Map.of(), Map.of());
 
@@ -38,7 +38,7 @@ public final class LiveSettings {
         now = first;
     }
 
-    /// Those that the node was started with.
+    /// Returns the settings that the node was started with.
     public NodeConfig.Settings first() {
         return first;
     }
@@ -55,7 +55,7 @@ public final class LiveSettings {
         return reader;
     }
 
-    /// Throws `IllegalArgumentException` if a node with this one's configuration could not go on with them.
+    /// Throws `IllegalArgumentException` if the changes conflict with this node's configuration.
     public void check(Changes wanted) {
         var _ = reader.settings(first, wanted.cluster, wanted.node);
     }
@@ -65,7 +65,8 @@ public final class LiveSettings {
         listeners.add(listener);
     }
 
-    /// These hold from now on, unless they do not fit to what only this node has: then all stays as it is.
+    /// Applies the changes and notifies the listeners. If the changes conflict with this node's configuration file,
+    /// logs a warning and keeps the current settings.
     public void change(Changes wanted) {
         if (wanted.equals(reported)) return;
         reported = wanted;

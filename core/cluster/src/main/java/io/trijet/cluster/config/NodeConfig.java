@@ -44,11 +44,12 @@ public record NodeConfig(
         ReplicationMode mode,
         LiveSettings live,
         List<Address> addresses) {
-    /// Nodes that have not left.
+    /// The maximum number of nodes in a cluster, not counting those that have left.
     public static final int MAX_MEMBERS = VotingConfiguration.MAX_NUMBERS;
-    /// Nodes with which a cluster is formed: all of them vote.
+    /// The maximum number of initial members, all of which are voters.
     public static final int MAX_FORMED = VotingConfiguration.MAX_VOTERS;
-    /// Each is a log with a leader of its own: few enough to watch.
+    /// The maximum number of shards. Each has its own log and leader, so the number is kept small enough to
+    /// monitor.
     public static final int MAX_SHARDS = 18;
     /// Longest name of a shard, in characters.
     public static final int MAX_SHARD_CHARS = 100;
@@ -56,10 +57,10 @@ public record NodeConfig(
     /// The channel on which nodes exchange client registrations.
     public static final String CLIENTS_CHANNEL = "clients";
 
-    /// The channel on which nodes forward requests, and the lane of its own that serves it.
+    /// The name of the channel on which nodes forward requests, and of the dedicated lane that serves it.
     public static final String FORWARD_CHANNEL = "forward";
 
-    /// Channels of the member network that are not a shard's.
+    /// The inter-node channel names that cannot be used as shard names.
     private static final Set<String> RESERVED = Set.of(FailureDetector.CHANNEL, FORWARD_CHANNEL, CLIENTS_CHANNEL);
 
     public NodeConfig {
@@ -86,7 +87,7 @@ public record NodeConfig(
         this(cluster, clusterId, self, new ClusterNodes(members), new ShardNames(shards), mode, live, shardAddresses);
     }
 
-    /// The settings stay as they are.
+    /// Creates a configuration whose settings cannot change at runtime.
     public NodeConfig(
             String cluster,
             String clusterId,
@@ -107,7 +108,7 @@ public record NodeConfig(
                 shardAddresses);
     }
 
-    /// The same, and all shards have the member's one address.
+    /// Creates a configuration with fixed settings, in which all shards share the member's address.
     public NodeConfig(
             String cluster,
             String clusterId,
@@ -119,7 +120,7 @@ public record NodeConfig(
         this(cluster, clusterId, self, members, shards, mode, settings, List.of());
     }
 
-    /// Settings of the modules below, and the broker's own limits. `replication.flush` and
+    /// The settings of the lower-level modules, and the broker's own limits. `replication.flush` and
     /// `storage.segmentBytes` must be equal on all members.
     public record Settings(
             StorageConfig storage,
@@ -161,7 +162,8 @@ public record NodeConfig(
                     SiteSettings.DEFAULT);
         }
 
-        /// These settings with another part. One method for each type, so that the compiler finds what is no part.
+        /// Returns a copy with one component replaced. There is one overload per component type, so that the
+        /// compiler rejects any other type.
         public Settings with(IndexConfig other) {
             return changed(draft -> draft.index = other);
         }
@@ -186,7 +188,8 @@ public record NodeConfig(
             return changed(draft -> draft.limits = other);
         }
 
-        /// Both at once: a topic that is created has no more queues than a topic may have.
+        /// Replaces both components at once, because the queue count of auto-created topics is validated against
+        /// the limits.
         public Settings with(BrokerLimits otherLimits, AutoCreation otherCreation) {
             return changed(draft -> {
                 draft.limits = otherLimits;
@@ -225,48 +228,48 @@ public record NodeConfig(
         }
     }
 
-    /// The current shards: code that keeps the list for longer than one request misses shards added later.
+    /// Returns the current shards. Code that keeps the list for longer than one request misses shards added later.
     public List<String> shards() {
         return names.now();
     }
 
-    /// This configuration with the shards added since the cluster was formed, as last known to this node.
+    /// Returns a copy that includes the shards added since the cluster was formed, as last known to this node.
     public NodeConfig grown() {
         return grown(_ -> true);
     }
 
-    /// The same with those of them that come before the first one that is not `wanted`.
+    /// Returns a copy that includes the added shards, stopping at the first one that does not match `wanted`.
     public NodeConfig grown(Predicate<AddedShard> wanted) {
         var added = nodes.list().added().stream().takeWhile(wanted).map(AddedShard::name);
         var all = Stream.concat(shards().stream(), added).distinct().toList();
         return new NodeConfig(cluster, clusterId, self, nodes, new ShardNames(all), mode, live, addresses);
     }
 
-    /// Where clients reach the shards of this node, in the order of their numbers; empty if all have the member's
-    /// one address.
+    /// Returns the client addresses of this node's shards, ordered by shard number, or an empty list if all shards
+    /// share the member's address.
     public List<Address> shardAddresses() {
         if (addresses.isEmpty()) return addresses;
         return IntStream.range(0, shards().size()).mapToObj(this::addressOf).toList();
     }
 
-    /// Where clients reach the shard with this number on this node. At the first address all can be reached by
-    /// their names.
+    /// Returns the client address of a shard on this node. Falls back to the first address, at which every shard
+    /// can be reached by name.
     public Address addressOf(int shardNumber) {
         if (addresses.isEmpty()) return own().broker();
         return addresses.get(shardNumber < addresses.size() ? shardNumber : 0);
     }
 
-    /// Empty if clients connect to the nodes themselves.
+    /// Returns the load balancer's address, or empty if clients connect directly to the nodes.
     public Optional<PublicAddress> publicAddress() {
         return settings().nameServer().publicAddress();
     }
 
-    /// What has become of the shards that the cluster got since it was formed.
+    /// Returns the state of the shards added since the cluster was formed.
     public AddedShards added() {
         return new AddedShards(shards(), nodes);
     }
 
-    /// Those of now.
+    /// Returns the current settings.
     public Settings settings() {
         return live.now();
     }
@@ -275,10 +278,10 @@ public record NodeConfig(
         return settings().limits();
     }
 
-    /// One node of the cluster: where its clients reach the broker and the name server.
+    /// A node of the cluster, with the client addresses of its broker and name server.
     public record Member(NodeId node, Address broker, Address nameServer) {}
 
-    /// The nodes of the cluster now, in the order of their numbers.
+    /// Returns the current members, ordered by node number.
     public List<Member> members() {
         return nodes.present();
     }
@@ -292,30 +295,30 @@ public record NodeConfig(
                 .orElseThrow(() -> new IllegalArgumentException("node " + node + " is not a member: " + members()));
     }
 
-    /// This node.
+    /// Returns the member entry of this node.
     public Member own() {
         return member(self);
     }
 
-    /// A member's number, which it keeps.
+    /// Returns a member's node number, which never changes.
     public int numberOf(NodeId node) {
         int number = nodes.numberOf(node);
         if (number < 0) throw new IllegalArgumentException("node " + node + " is not a member: " + members());
         return number;
     }
 
-    /// The shard's number, which is the same on all members: its place in `shards`; -1 for a name that is none.
+    /// Returns the shard's index in `shards`, which is the same on all members, or -1 if the name is unknown.
     public int shardNumber(String shard) {
         return shards().indexOf(shard);
     }
 
-    /// True if members elect their leader, so that a request waits while there is none. Otherwise an operator must
-    /// promote a node, and the request is rejected with that advice.
+    /// Returns whether members elect their leader, in which case a request waits while there is none. Otherwise an
+    /// operator must promote a node, and the request is rejected with that advice.
     public boolean electsLeaders() {
         return mode == ReplicationMode.RAFT;
     }
 
-    /// The member that leads a new shard, and that is preferred to lead it later.
+    /// Returns the shard's initial leader, which also remains its preferred leader.
     public NodeId initialMemberOf(int shardNumber) {
         var members = members();
         var usual = members.get(shardNumber % members.size()).node();
@@ -344,7 +347,7 @@ public record NodeConfig(
         }
     }
 
-    /// Why no shard can have this name; empty if one can.
+    /// Validates a shard name. Returns an error message, or empty if the name is valid.
     public static Optional<String> faultOfName(String shard) {
         if (shard.isBlank() || shard.length() > MAX_SHARD_CHARS)
             return Optional.of("a broker name must have 1 to " + MAX_SHARD_CHARS + " characters, was '" + shard + "'");
@@ -357,7 +360,7 @@ public record NodeConfig(
     }
 
     private static void checkMembers(NodeId self, List<Member> members, ReplicationMode mode) {
-        // A node that joins later is configured for those that it asks, and itself.
+        // A joining node's configuration lists the members that it contacts, plus the node itself.
         int max = mode == ReplicationMode.RAFT ? MAX_FORMED + 1 : MAX_FORMED;
         if (members.isEmpty() || members.size() > max) {
             throw new IllegalArgumentException(

@@ -24,13 +24,13 @@ import java.util.stream.IntStream;
 /// The text form, in a file and between nodes, is space-separated: the number, `role/rack,host:port,name` for each
 /// node, the added shards, and the `placement` unless every node replicates every shard.
 public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, Placement placement) {
-    /// Nobody ever changed it: the nodes are those that the cluster was formed with.
+    /// The list of a cluster that still has its initial members and has never been changed.
     public static final NodeList AS_FORMED = new NodeList(0, List.of(), List.of(), Placement.EVERYWHERE);
 
-    /// Of its text, which members send each other in one message, or in one field of a request.
+    /// The maximum length of the text form, which must fit in one inter-node message or one request field.
     public static final int MAX_CHARS = 30_000;
 
-    /// The lists of generation `n` of the first shard are numbered from `n` times this.
+    /// The range of list numbers per generation of the first shard: generation `n` starts at `n` times this value.
     public static final long NUMBERS_PER_GENERATION = 1_000_000;
 
     public NodeList {
@@ -38,9 +38,9 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         added = List.copyOf(added);
     }
 
-    /// A node votes in every shard that it replicates (`VOTER`), only holds replicas (`LEARNER`), was down for so
-    /// long that other nodes hold its replicas (`AWAY`), leaves as soon as its vote is not needed (`LEAVING`), or
-    /// is no longer part of the cluster (`LEFT`).
+    /// A node's role. The node votes in every shard that it replicates (`VOTER`), only holds replicas (`LEARNER`),
+    /// was down for so long that other nodes hold its replicas (`AWAY`), leaves as soon as its vote is not needed
+    /// (`LEAVING`), or is no longer part of the cluster (`LEFT`).
     public enum Role {
         VOTER,
         LEARNER,
@@ -49,7 +49,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         LEFT
     }
 
-    /// `address` is that for the other members. Machines of one `rack` fail together; empty if that is not known.
+    /// One node of the list. `address` is its inter-node address. `rack` is its failure domain, or empty if
+    /// unknown.
     public record Listed(NodeId node, Address address, Role role, String rack) {
         public static final int MAX_RACK_CHARS = 60;
 
@@ -65,7 +66,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
             return new Listed(node, address, role, otherRack);
         }
 
-        /// Why no rack can be called so; empty if one can.
+        /// Validates a rack name. Returns an error message, or empty if the name is valid.
         public static Optional<String> faultOfRack(String rack) {
             return rack.matches("[A-Za-z0-9._-]{0," + MAX_RACK_CHARS + "}")
                     ? Optional.empty()
@@ -96,13 +97,13 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return number == 0;
     }
 
-    /// The number of the first shard's generation that logged this list; 0 before any forced recovery.
+    /// Returns the generation of the first shard in which this list was logged; 0 before any forced recovery.
     public long generation() {
         return number / NUMBERS_PER_GENERATION;
     }
 
-    /// True if every node of `earlier` has the same number here, and no removal is undone. Only a forced recovery
-    /// produces a later list for which this is false.
+    /// Returns whether every node of `earlier` has the same number in this list, and no removal is undone. Only a
+    /// forced recovery produces a later list for which this is false.
     public boolean continues(NodeList earlier) {
         if (nodes.size() < earlier.nodes.size()) return false;
         for (int i = 0; i < earlier.nodes.size(); i++) {
@@ -114,21 +115,21 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return true;
     }
 
-    /// Those with this role.
+    /// Returns the nodes that have this role.
     public Set<NodeId> with(Role role) {
         var found = new TreeSet<NodeId>();
         for (var listed : nodes) if (listed.role() == role) found.add(listed.node());
         return found;
     }
 
-    /// Those that have left, and have not come again under their old name.
+    /// Returns the nodes that have left and have not rejoined under the same name.
     public Set<NodeId> gone() {
         var gone = with(Role.LEFT);
         for (var listed : present()) gone.remove(listed.node());
         return gone;
     }
 
-    /// Those that have not left.
+    /// Returns the nodes that have not left.
     public List<Listed> present() {
         return nodes.stream().filter(listed -> listed.role() != Role.LEFT).toList();
     }
@@ -137,14 +138,16 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return present().stream().anyMatch(listed -> listed.node().equals(node));
     }
 
-    /// The list that a cluster begins with once its nodes change: all vote. By number.
+    /// Returns the base list for a cluster's first membership change, in which all `members` are voters. They must
+    /// be ordered by node number.
     public static NodeList formed(SequencedMap<NodeId, Address> members) {
         var nodes = new ArrayList<Listed>();
         members.forEach((node, address) -> nodes.add(new Listed(node, address, Role.VOTER)));
         return new NodeList(0, nodes, List.of(), Placement.EVERYWHERE);
     }
 
-    /// The next one: nobody but `voters` votes, `coming` are new, `leaving` are no part of the cluster any more.
+    /// Returns the next version of the list, in which only `voters` vote, the `coming` nodes are added and the
+    /// `leaving` nodes have left.
     public NodeList after(Set<NodeId> voters, SortedMap<NodeId, Address> coming, Set<NodeId> leaving) {
         var next = new ArrayList<Listed>();
         for (var listed : nodes) {
@@ -157,7 +160,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, next, added, placement).fitted();
     }
 
-    /// The next one, in which a node has another role.
+    /// Returns the next version of the list, in which `node` has the given role.
     public NodeList with(NodeId node, Role role) {
         var next = nodes.stream()
                 .map(listed -> listed.node().equals(node) && listed.role() != Role.LEFT ? listed.as(role) : listed)
@@ -165,7 +168,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, next, added, placement).fitted();
     }
 
-    /// The same, and these leave once they have stopped voting. Those that are to vote stay.
+    /// Returns a copy in which the given nodes are marked `LEAVING`, so that they leave once they have stopped
+    /// voting. Nodes with the role `VOTER` are unchanged.
     public NodeList withLeaving(Set<NodeId> leaving) {
         var next = new ArrayList<Listed>();
         for (var listed : nodes) {
@@ -175,7 +179,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number, next, added, placement);
     }
 
-    /// The same with these nodes in these racks.
+    /// Returns a copy in which the given nodes are assigned to the given racks.
     public NodeList withRacks(Map<NodeId, String> racks) {
         var next = nodes.stream()
                 .map(listed -> listed.in(racks.getOrDefault(listed.node(), listed.rack())))
@@ -183,27 +187,29 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number, next, added, placement).fitted();
     }
 
-    /// This list with the given replication factor for the given number of shards; 0 means a replica on every node.
+    /// Returns a copy with the given replication factor for the given number of shards; 0 means a replica on every
+    /// node.
     public NodeList withReplicationFactor(int replicationFactor, int shards) {
         boolean isSame = replicationFactor == placement.replicationFactor();
         return new NodeList(number, nodes, added, isSame ? placement : placement.with(replicationFactor, shards))
                 .fitted();
     }
 
-    /// The next one, in which each of these shards, which one of the two nodes keeps, is kept by the other. Empty if
-    /// the next change would take that back, for the racks or because a node keeps many more shards than another.
+    /// Returns the next version of the list, in which the replica of each of `shards` moves from whichever of the
+    /// two nodes holds it to the other. Returns empty if the next change would undo the move, to spread replicas
+    /// across racks or to balance replica counts.
     public Optional<NodeList> exchanged(NodeId one, NodeId other, List<Integer> shards) {
         var moved = placement.toggled(shards, numberOf(one), numberOf(other));
         var next = new NodeList(number + 1, nodes, added, moved);
         return Optional.of(next).filter(next.fitted()::equals);
     }
 
-    /// The next one, with a shard more.
+    /// Returns the next version of the list, with one shard added.
     public NodeList withShard(String name) {
         return withShards(List.of(name));
     }
 
-    /// The next one, with these shards more.
+    /// Returns the next version of the list, with the given shards added.
     public NodeList withShards(List<String> names) {
         var next = new ArrayList<>(added);
         var placed = placement;
@@ -214,7 +220,8 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, nodes, next, placed).fitted();
     }
 
-    /// The next one, in which these have founded the shards that had no founders.
+    /// Returns the next version of the list, in which `founders` become the initial voters of each added shard that
+    /// has none yet.
     public NodeList foundedBy(SortedMap<Integer, String> founders) {
         var next = added.stream()
                 .map(shard ->
@@ -223,7 +230,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, nodes, next, placement);
     }
 
-    /// The next one, in which the shards of one stage have come to another.
+    /// Returns the next version of the list, in which all shards in stage `before` advance to stage `after`.
     public NodeList with(AddedShard.Stage before, AddedShard.Stage after) {
         var next = added.stream()
                 .map(shard -> shard.stage() == before ? shard.as(after) : shard)
@@ -231,7 +238,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number + 1, nodes, next, placement);
     }
 
-    /// The names of the shards that have this stage.
+    /// Returns the names of the added shards in this stage.
     public List<String> shards(AddedShard.Stage stage) {
         return added.stream()
                 .filter(shard -> shard.stage() == stage)
@@ -244,7 +251,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number, nodes, added, placement.fittedTo(voters(), racks));
     }
 
-    /// Whether each of so many shards is where it should be.
+    /// Returns whether the replica placement is valid for the current voters and the given number of shards.
     public boolean isPlaced(int shards) {
         return placement.fits(voters(), shards);
     }
@@ -254,7 +261,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
                 IntStream.range(0, nodes.size()).filter(i -> nodes.get(i).role() == Role.VOTER));
     }
 
-    /// Those that are to vote in the shard.
+    /// Returns the nodes assigned as the shard's voters.
     public Set<NodeId> votersOf(int shard) {
         var found = new TreeSet<NodeId>();
         for (int i = 0; i < nodes.size(); i++)
@@ -263,25 +270,26 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return found;
     }
 
-    /// Empty if it has none.
+    /// Returns the node's rack, or an empty string if it has none.
     public String rackOf(NodeId node) {
         int number = numberOf(node);
         return number < 0 ? "" : nodes.get(number).rack();
     }
 
-    /// Whether the node is to have the messages of the shard.
+    /// Returns whether the node is assigned a replica of the shard.
     public boolean keeps(int shard, NodeId node) {
         int number = placement.replicationFactor() == 0 ? -1 : numberOf(node);
         return number < 0 || placement.keeps(shard, number);
     }
 
-    /// The same, and the node is not one that follows the shard without a vote because others are enough.
+    /// Returns whether the placement gives the node both a replica and a vote in the shard. A replica has no vote
+    /// if the shard has enough other voters.
     boolean mayLead(int shard, NodeId node) {
         int number = placement.replicationFactor() == 0 ? -1 : numberOf(node);
         return number < 0 || (placement.keeps(shard, number) && placement.votes(shard, number));
     }
 
-    /// -1 for a stranger.
+    /// Returns the node's number, or -1 if the node is not listed.
     private int numberOf(NodeId node) {
         for (int i = nodes.size() - 1; i >= 0; i--) if (nodes.get(i).node().equals(node)) return i;
         return -1;
@@ -291,7 +299,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return voters.contains(node) ? Role.VOTER : Role.LEARNER;
     }
 
-    /// An `IllegalArgumentException` says what is wrong with the text.
+    /// Parses the text form. Throws `IllegalArgumentException` if the text is malformed.
     public static NodeList parse(String text) {
         var words = text.strip().split(" ", -1);
         var nodes = new ArrayList<Listed>();

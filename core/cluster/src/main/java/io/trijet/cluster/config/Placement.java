@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 ///
 /// The text form has one bit per node number: `copies=3:0,13,14`.
 public record Placement(int replicationFactor, List<MemberSet> byShard) {
-    /// Nobody chose: every node keeps all.
+    /// The default placement, in which every node replicates every shard.
     public static final Placement EVERYWHERE = new Placement(0, List.of());
 
-    /// So many nodes can vote in a shard.
+    /// The maximum number of voters in a shard.
     static final int MAX_VOTERS = VotingConfiguration.MAX_VOTERS;
-    /// Any two of them may fail, and each message waits for three.
+    /// The number of the first shard's voters in a large cluster: two may fail, and a commit needs three.
     public static final int FIRST_VOTERS = 5;
 
     static final String PREFIX = "copies=";
@@ -37,21 +37,21 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
             throw new IllegalArgumentException("the replication factor must not be negative, was " + replicationFactor);
     }
 
-    /// A placement with the given replication factor, still to be fitted to the nodes.
+    /// Returns a placement with the given replication factor and no replicas assigned yet; see `fittedTo`.
     static Placement of(int replicationFactor, int shards) {
         return replicationFactor == 0
                 ? EVERYWHERE
                 : new Placement(replicationFactor, Collections.nCopies(shards, MemberSet.NONE));
     }
 
-    /// This placement with another replication factor for the given number of shards, still to be fitted to the
-    /// nodes.
+    /// Returns a copy with the replication factor `other` for the given number of shards. Call `fittedTo` on the
+    /// result to assign the replicas.
     Placement with(int other, int shards) {
         boolean isPlaced = other > 0 && byShard.size() == shards;
         return isPlaced ? new Placement(other, byShard) : of(other, shards);
     }
 
-    /// The same with a shard more, to be fitted to the nodes.
+    /// Returns a copy with one more shard. Call `fittedTo` on the result to assign its replicas.
     Placement withOneMore() {
         if (replicationFactor == 0) return this;
         var next = new ArrayList<>(byShard);
@@ -59,14 +59,15 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
         return new Placement(replicationFactor, next);
     }
 
-    /// The same, but each of the `shards` that one of the two nodes keeps is kept by the other.
+    /// Returns a copy in which the replica of each of `shards` moves from whichever of the two nodes holds it to
+    /// the other.
     Placement toggled(List<Integer> shards, int one, int other) {
         var next = new ArrayList<>(byShard);
         for (int shard : shards) next.set(shard, next.get(shard).toggled(one).toggled(other));
         return new Placement(replicationFactor, next);
     }
 
-    /// Whether the node with this number keeps the shard.
+    /// Returns whether the node with this number holds a replica of the shard.
     boolean keeps(int shard, int node) {
         return replicationFactor == 0
                 || shard == 0
@@ -74,7 +75,7 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
                 || byShard.get(shard).contains(node);
     }
 
-    /// Whether the node with this number, which keeps the shard, votes in it.
+    /// Returns whether the node, which must hold a replica of the shard, is a voter in it.
     boolean votes(int shard, int node) {
         return shard > 0
                 || replicationFactor == 0
@@ -91,7 +92,8 @@ public record Placement(int replicationFactor, List<MemberSet> byShard) {
         return new Placement(replicationFactor, fitting.fitted());
     }
 
-    /// Whether each shard is on as many of these nodes as it should be, and on no others, and not too many vote.
+    /// Returns whether each shard has the required number of replicas, all of them on `nodes`, and no shard has too
+    /// many voters.
     boolean fits(MemberSet nodes, int shards) {
         int count = nodes.size();
         if (replicationFactor == 0) return count <= MAX_VOTERS;

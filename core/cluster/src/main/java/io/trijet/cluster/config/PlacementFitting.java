@@ -22,13 +22,13 @@ final class PlacementFitting {
     private final List<String> racks;
     private final List<MemberSet> before;
     private final List<MemberSet> placed;
-    /// How many shards besides the first each node keeps, by number.
+    /// The number of replicas on each node, excluding the first shard's, indexed by node number.
     private final int[] kept;
-    /// The nodes that a search has come to.
+    /// The nodes that the current path search has visited.
     private final BitSet passed = new BitSet();
 
-    /// `fromCrowd` is how many fewer replicas of the shard are in its new rack; `fromLoad` is how many fewer shards
-    /// its new node holds.
+    /// A candidate move of one replica. `fromCrowd` is how many fewer replicas of the shard are in its new rack;
+    /// `fromLoad` is how many fewer shards its new node holds.
     private record Move(int shard, int from, int to, int fromCrowd, int fromLoad, boolean isFree) {
         boolean beats(Optional<Move> best) {
             boolean isGain = fromCrowd > 0 || (fromCrowd == 0 && fromLoad > 0);
@@ -85,9 +85,9 @@ final class PlacementFitting {
         while (placed.get(shard).size() < Math.min(wanted, nodes.size())) change(shard, best(shard, placed.get(shard)));
     }
 
-    /// Replicas that must be created anyway can be created elsewhere at no cost: a node passes a shard to another,
-    /// which passes on the next, until the chain reaches a node that holds at least two fewer than the first. False
-    /// if there is no such chain.
+    /// Balances load by reassigning replicas that are not created yet, which costs nothing: a node passes a replica
+    /// to a second node, which passes another on, until the chain reaches a node that holds at least two fewer than
+    /// the first. Returns false if there is no such chain.
     private boolean passOn() {
         int min = minKept();
         for (int i = 0; i < nodes.size(); i++) {
@@ -109,7 +109,7 @@ final class PlacementFitting {
         passed.set(from);
         for (int shard = 1; shard < placed.size(); shard++) {
             int passing = shard;
-            // Each shard at most once; otherwise its replicas could end up in one rack.
+            // Move each shard at most once per path; otherwise its replicas could end up in one rack.
             boolean mayPass =
                     has(shard, from) && isNew(shard, from) && path.stream().noneMatch(move -> move.shard == passing);
             for (int i = 0; mayPass && i < nodes.size(); i++) {
@@ -123,7 +123,8 @@ final class PlacementFitting {
         return false;
     }
 
-    /// Of the shards from `first` to before `end`.
+    /// Returns the best move among the shards from `first` (inclusive) to `end` (exclusive), if any is an
+    /// improvement.
     private Optional<Move> bestMove(int first, int end) {
         int min = minKept();
         Optional<Move> best = Optional.empty();
@@ -148,7 +149,7 @@ final class PlacementFitting {
         return best;
     }
 
-    /// The move of this replica with the largest gain.
+    /// Returns the best move for the shard's replica on node `from`.
     private Optional<Move> move(int shard, int from) {
         int crowd = crowd(shard, from);
         var keeping = placed.get(shard);
@@ -170,12 +171,12 @@ final class PlacementFitting {
         return placed.get(shard).contains(node);
     }
 
-    /// Whether the node would have to copy the shard.
+    /// Returns whether the node had no replica of the shard before, and so would have to copy its log.
     private boolean isNew(int shard, int node) {
         return !before.get(shard).contains(node);
     }
 
-    /// The number of other replicas of the shard in this node's rack.
+    /// Returns the number of other replicas of the shard in this node's rack.
     private int crowd(int shard, int node) {
         var rack = racks.get(node);
         if (rack.isEmpty()) return 0;
@@ -186,15 +187,16 @@ final class PlacementFitting {
         return count;
     }
 
-    /// Of those that keep the shard, the one that is to keep it no more; of equals the last.
+    /// Returns the node from which a replica of the shard should be removed first. Ties go to the highest node
+    /// number.
     private int worst(int shard) {
         return placed.get(shard).stream()
                 .reduce((found, node) -> compare(shard, node, found) >= 0 ? node : found)
                 .orElseThrow();
     }
 
-    /// Of all nodes but these, the one that is to keep the shard next. Of equals the first one from the shard's own
-    /// number on, counted round: so it stays with the node that leads it.
+    /// Returns the best node outside `except` for a new replica of the shard. Ties go to the first node from the
+    /// shard's own number on, wrapping around, so that the shard stays on its leader.
     private int best(int shard, MemberSet except) {
         return IntStream.concat(
                         nodes.stream().filter(node -> node >= shard),

@@ -18,7 +18,7 @@ public record PublicAddress(String host, Optional<String> ip, List<Integer> port
         return new Address(host, ports.get(shard < ports.size() ? shard : 0));
     }
 
-    /// The same as messages record it.
+    /// Returns the shard's public address in IP form, as stored in messages; empty if the host was not resolved.
     public Optional<Address> storeHostOf(int shard) {
         return ip.map(literal -> new Address(literal, of(shard).port()));
     }

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 ///
 /// The keys and value formats are those of the configuration file, which only the program that runs the node knows.
 public interface SettingsReader {
-    /// Where nothing may change.
+    /// A reader that rejects all changes.
     SettingsReader NONE = new SettingsReader() {
         @Override
         public SortedMap<String, String> checked(Map<String, String> given) {
@@ -27,21 +27,20 @@ public interface SettingsReader {
         }
     };
 
-    /// The same values under Trijet's key names and in their units; RocketMQ's names are also accepted. Throws
-    /// `IllegalArgumentException`, with a message for the user, if a value is invalid or cannot be changed.
+    /// Validates the values and converts them to Trijet's key names and units; RocketMQ's names are also accepted.
+    /// Throws `IllegalArgumentException`, with a message for the user, if a value is invalid or cannot be changed.
     SortedMap<String, String> checked(Map<String, String> given);
 
-    /// Where the node's file says that its archive is; empty if it has none.
+    /// Returns the archive location in the node's configuration file, or an empty string if there is none.
     default String archiveLocation() {
         return "";
     }
 
-    /// The name here of a key that may change, which may have been named as RocketMQ does. Throws
-    /// `IllegalArgumentException` for any other.
+    /// Returns Trijet's name for a dynamic setting, given its Trijet or RocketMQ name. Throws
+    /// `IllegalArgumentException` for any other name.
     String key(String name);
 
-    /// The settings `first`, which the node began with, with those that the cluster has, and then those that the
-    /// node has by itself. Keys that are not known here change nothing. Throws `IllegalArgumentException` for
-    /// values that do not fit together.
+    /// Returns the startup settings `first`, overridden by the `cluster` values and then by the `node` values.
+    /// Ignores unknown keys. Throws `IllegalArgumentException` if values conflict.
     NodeConfig.Settings settings(NodeConfig.Settings first, Map<String, String> cluster, Map<String, String> node);
 }

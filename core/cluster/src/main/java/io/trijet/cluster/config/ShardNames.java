@@ -19,7 +19,7 @@ public final class ShardNames {
         return names;
     }
 
-    /// On the first shard's lane.
+    /// Appends a shard. Must be called on the first shard's lane.
     public void add(String name) {
         names = Stream.concat(names.stream(), Stream.of(name)).toList();
     }

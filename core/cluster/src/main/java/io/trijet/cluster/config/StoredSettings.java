@@ -7,7 +7,7 @@ import java.util.SortedMap;
 
 /// One immutable version of the dynamic settings in the first shard's log.
 public interface StoredSettings {
-    /// Publishes each committed version.
+    /// Publishes each committed version of the settings.
     interface Source {
         StoredSettings settings();
 

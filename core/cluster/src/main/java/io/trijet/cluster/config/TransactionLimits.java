@@ -23,8 +23,8 @@ public record TransactionLimits(Duration timeout, Duration checkInterval, int ma
         return new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(30), 15);
     }
 
-    /// The age up to which a half message waits for its producer: checks do not count while that is away. It is
-    /// limited because an undecided half message keeps the log from being deleted.
+    /// Returns the age up to which a half message waits for a disconnected producer; checks do not count during
+    /// that wait. The wait is bounded because an undecided half message prevents log deletion.
     public Duration producerWait() {
         var wait = checkInterval.multipliedBy((long) maxChecks * WAIT_FACTOR);
         return wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT;

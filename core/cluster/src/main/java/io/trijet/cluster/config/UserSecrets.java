@@ -34,7 +34,7 @@ public final class UserSecrets {
         this.key = key;
     }
 
-    /// `key` has 32 bytes, and is the same on all members.
+    /// Returns an instance that encrypts with `key`, which must have 32 bytes and be the same on all members.
     public static UserSecrets sealedWith(byte[] key) {
         if (key.length != 32) throw new IllegalArgumentException("the key has " + key.length + " bytes, expected 32");
         return new UserSecrets(Optional.of(key.clone()));
@@ -58,7 +58,7 @@ public final class UserSecrets {
         }
     }
 
-    /// Empty if it was sealed with another key.
+    /// Decrypts a user's secret. Returns empty if it was encrypted with another key.
     public Optional<String> open(String user, String sealedSecret) {
         if (sealedSecret.startsWith(PLAIN)) return Optional.of(sealedSecret.substring(PLAIN.length()));
         if (key.isEmpty() || !sealedSecret.startsWith(SEALED)) return Optional.empty();
@@ -77,7 +77,7 @@ public final class UserSecrets {
     private static Cipher cipher(int mode, byte[] key, String user, byte[] nonce) throws GeneralSecurityException {
         var cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
-        // One user's sealed secret is void for another.
+        // Bind the ciphertext to the user name, so that it is invalid for any other user.
         cipher.updateAAD(user.getBytes(StandardCharsets.UTF_8));
         return cipher;
     }

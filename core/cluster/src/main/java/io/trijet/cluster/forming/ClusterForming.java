@@ -43,12 +43,12 @@ import org.slf4j.LoggerFactory;
 public final class ClusterForming {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterForming.class);
     private static final String FILE = "FORMING";
-    /// No shard can have this name.
+    /// The network channel. Its name contains a space, so it cannot collide with a shard name.
     private static final String CHANNEL = "cluster forming";
 
     private static final long AGAIN_NANOS = 300_000_000L;
-    /// After so many questions without an answer, half a minute, a member that is connected is of an
-    /// earlier version.
+    /// The number of requests without a response (30 s) after which a connected member is assumed to run an earlier
+    /// version.
     private static final int MAX_REQUESTS = 100;
 
     private final Disk disk;
@@ -86,8 +86,8 @@ public final class ClusterForming {
         }
     }
 
-    /// `whenDecided` is called on the lane when a broker may run on the directory, or with the reason why the
-    /// decision could not be stored.
+    /// Creates the formation process. `whenDecided` is called on the lane once a broker may run on the directory,
+    /// or with the exception if the decision could not be stored.
     public ClusterForming(
             NodeConfig config, Environment environment, Lane lane, Consumer<Optional<IOException>> whenDecided)
             throws IOException {
@@ -110,24 +110,25 @@ public final class ClusterForming {
         isDecided = !initialMembers.isEmpty() || !isPending(disk);
     }
 
-    /// Leaves the list of initial members to the first start. Durable on return.
+    /// Marks the directory so that the initial members are agreed at the first start. Durable on return.
     public static void postpone(Disk disk) throws IOException {
         disk.replace(FILE, MemorySegment.ofArray(new byte[] {'\n'}));
     }
 
-    /// True if no broker has ever run on this directory, and none may until the cluster is formed.
+    /// Returns whether the directory awaits cluster formation: no broker has run on it, and none may until then.
     public static boolean isPending(Disk disk) {
         return disk.exists(FILE);
     }
 
-    /// Starts to answer others and, if this directory is undecided, to ask them. On the lane.
+    /// Starts responding to other members and, if the initial members are undecided, polling them. Must be called
+    /// on the lane.
     public void start() {
         if (isDecided) report();
         else askAll();
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 
-    /// The members that are missing, for people; empty once it is decided.
+    /// Returns a human-readable description of the members that formation waits for, or empty once it is complete.
     public Optional<String> waitsFor() {
         var why = waitsFor;
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
@@ -149,7 +150,7 @@ public final class ClusterForming {
         network.send(to, CHANNEL, new FormingMessage(kind, answered, level, list, known).encode(), MemorySegment.NULL);
     }
 
-    /// The configured members, this one with `own`.
+    /// Maps each configured member to a directory id: `own` for this node, and an empty string for the others.
     private SortedMap<NodeId, String> configured(String own) {
         var list = new TreeMap<NodeId, String>();
         for (var member : members) list.put(member, member.equals(self) ? own : "");
@@ -179,7 +180,8 @@ public final class ClusterForming {
         decide();
     }
 
-    /// Once the nodes have changed, the cluster's list counts, and not what is configured here.
+    /// Returns whether this node belongs to the reported cluster. After a membership change, the cluster's node
+    /// list overrides the local configuration.
     private boolean fits(FormingMessage reported) {
         if (reported.nodes().isAsFormed())
             return reported.members().isEmpty()
@@ -264,7 +266,7 @@ public final class ClusterForming {
             else if (!isDecided && decoded.get().requestNumber() == requestNumber) learn(from, decoded.get());
         }
 
-        /// It may be another process than before, on another disk.
+        /// Resets the peer's state, because it may now be a different process with a different disk.
         @Override
         public void connected(NodeId member) {
             peers.put(member, new Peer());

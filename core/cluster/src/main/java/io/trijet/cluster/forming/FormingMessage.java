@@ -14,10 +14,10 @@ import java.util.TreeMap;
 /// The messages that members exchange while forming a cluster, as UTF-8 text.
 ///
 /// ```
-///  kind question level  [member=directory id ...]
-///  ASK                  the members that the asking node is configured for, without directory ids
-///  UNFORMED             the same of the answering node, with its own directory id
-///  FORMED               the initial members, as far as the answering node knows them, and the list of nodes
+///  kind requestNumber level  [member=directory id ...]
+///  ASK                  the members that the requesting node is configured for, without directory ids
+///  UNFORMED             the members that the responding node is configured for, with its own directory id
+///  FORMED               the initial members, as far as the responding node knows them, and the list of nodes
 /// ```
 ///
 /// The list (`NodeList`) is present once the nodes have changed, which earlier versions never see. It starts with a
@@ -50,7 +50,7 @@ record FormingMessage(Kind kind, long requestNumber, int level, SortedMap<NodeId
         return HeapBytes.of(text.toString());
     }
 
-    /// Empty for bytes that are no such message.
+    /// Decodes a message. Returns empty if it is malformed.
     static Optional<FormingMessage> decode(MemorySegment message) {
         if (message.byteSize() > LONGEST) return Optional.empty();
         var words = HeapBytes.text(message).split(" ", -1);

@@ -21,17 +21,17 @@ public final class InitialMembers {
 
     private InitialMembers() {}
 
-    /// As `Membership` has it.
+    /// Formats a directory id in the form that `Membership` uses.
     public static String directoryId(long drawn) {
         return Long.toHexString(drawn);
     }
 
-    /// Forms a new cluster, which has the newest feature level at once. Durable on return.
+    /// Writes the initial members of a new cluster, which starts at the newest feature level. Durable on return.
     public static void write(Disk root, SequencedMap<NodeId, String> directoryIds) throws IOException {
         write(root, directoryIds, FeatureLevel.NEWEST);
     }
 
-    /// The same for a cluster that has come to this feature level.
+    /// Writes the initial members and the cluster's current feature level. Durable on return.
     static void write(Disk root, SequencedMap<NodeId, String> directoryIds, int level) throws IOException {
         var text = new StringBuilder();
         new TreeMap<>(directoryIds)
@@ -50,7 +50,8 @@ public final class InitialMembers {
                 + ": correct 'members', or use another data directory. To add nodes, use 'trijet node add'");
     }
 
-    /// Empty if this directory never belonged to an initial member.
+    /// Reads the initial members and their directory ids. Returns an empty map if this directory never belonged to
+    /// an initial member.
     public static SequencedMap<NodeId, String> read(Disk root) throws IOException {
         if (!root.exists(FILE)) return Collections.emptySortedMap();
         var text = HeapBytes.text(root.read(FILE));

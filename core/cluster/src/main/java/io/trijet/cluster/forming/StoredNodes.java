@@ -16,12 +16,12 @@ public final class StoredNodes {
 
     private StoredNodes() {}
 
-    /// Durable on return.
+    /// Stores the node list. Durable on return.
     public static void write(Disk root, NodeList list) throws IOException {
         root.replace(FILE, HeapBytes.of(list + "\n"));
     }
 
-    /// `AS_FORMED` if they never changed.
+    /// Reads the stored node list, or returns `AS_FORMED` if the membership never changed.
     public static NodeList read(Disk root) throws IOException {
         if (!root.exists(FILE)) return NodeList.AS_FORMED;
         var text = HeapBytes.text(root.read(FILE));
@@ -32,7 +32,8 @@ public final class StoredNodes {
         }
     }
 
-    /// From now on the cluster has the nodes that were listed last, whatever this one is configured for.
+    /// Applies the stored node list to `config`, overriding the configured members. Without a stored list, checks
+    /// the configured members against `initialMembers`.
     public static void follow(NodeConfig config, Disk root, Set<NodeId> initialMembers) throws IOException {
         var list = read(root);
         if (list.isAsFormed()) {

@@ -18,7 +18,7 @@ public final class LeaderShare implements LeaderCounts {
     private final ShardLeaders leads;
     private final int number;
 
-    /// As the shard of this number sees it.
+    /// Creates the instance for the shard with this number.
     public LeaderShare(NodeConfig config, ShardLeaders leads, int number) {
         this.config = config;
         this.leads = leads;

@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 ///
 /// The highest term wins, as in the shards' replication.
 public final class ShardLeaders {
-    /// The leader of a shard in `term`, the last that this node knows, whether it takes writes on this node
-    /// now, and for how long the leader has not been known: `sinceNanos` is when this came to be.
+    /// A shard's leader in `term`, the latest term that this node knows. `isHere` is true if the shard currently
+    /// accepts writes on this node. `sinceNanos` is when the leader last changed or became unknown.
     public record Lead(long term, Optional<NodeId> leader, boolean isHere, long sinceNanos) {}
 
     private final AtomicReferenceArray<Lead> leads;
     private final List<Runnable> listeners = new ArrayList<>();
 
-    /// With room for the shards that may come later.
+    /// Creates the table, with capacity for shards that are added later.
     public ShardLeaders(long nowNanos) {
         leads = new AtomicReferenceArray<>(NodeConfig.MAX_SHARDS);
         for (int i = 0; i < leads.length(); i++) leads.set(i, new Lead(0, Optional.empty(), false, nowNanos));
@@ -31,19 +31,19 @@ public final class ShardLeaders {
         return leads.get(shardNumber);
     }
 
-    /// The first shard that this node leads; the first of all if it leads none.
+    /// Returns the lowest-numbered shard that this node leads, or 0 if it leads none.
     public int firstHere() {
         for (int i = 0; i < leads.length(); i++) if (leads.get(i).isHere) return i;
         return 0;
     }
 
-    /// True if this node leads no shard.
+    /// Returns true if this node leads no shard.
     public boolean isNoneHere() {
         for (int i = 0; i < leads.length(); i++) if (leads.get(i).isHere) return false;
         return true;
     }
 
-    /// The shards that clients know and that have had no leader since before `sinceNanos`.
+    /// Returns the shards that are advertised to clients and have had no leader since before `sinceNanos`.
     public Set<String> leaderless(NodeConfig config, long sinceNanos) {
         var found = new TreeSet<String>();
         for (int number = 0; number < config.shards().size(); number++) {
@@ -61,7 +61,7 @@ public final class ShardLeaders {
         listeners.add(listener);
     }
 
-    /// On the shard's lane.
+    /// Records a shard's leader, and notifies the listeners of any change. Must be called on the shard's lane.
     public void report(int shardNumber, long term, Optional<NodeId> leader, boolean isHere, long nowNanos) {
         var before = leads.get(shardNumber);
         long since = before.leader.equals(leader) ? before.sinceNanos : nowNanos;

@@ -15,8 +15,8 @@ public final class ClusterDisks {
     private final NodeConfig config;
     private final NodeReports reports;
     private final AtomicIntegerArray reclaimablePermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
-    /// What pending delayed messages take, by shard: at least, and at most. The two differ while they are being
-    /// counted.
+    /// The lower and upper bounds of the disk space used by pending delayed messages, by shard. The bounds differ
+    /// while the messages are being counted.
     private final AtomicIntegerArray minDelayedPermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
 
     private final AtomicIntegerArray maxDelayedPermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
@@ -27,20 +27,22 @@ public final class ClusterDisks {
         this.reports = reports;
     }
 
-    /// This share of the node's disk is used, and deleting the shard's log would free that share. Both are 0 to 1.
+    /// Records the fraction of the disk that is `used`, and the fraction that deleting the shard's log would free.
+    /// Both range from 0 to 1.
     public void measured(int shard, double used, double reclaimable) {
         reclaimablePermille.set(shard, (int) (reclaimable * 1000));
         usedPermille = (int) (used * 1000);
     }
 
-    /// The shard's pending delayed messages take between these shares of the disk.
+    /// Records the lower and upper bounds of the disk fraction used by the shard's pending delayed messages.
     public void measuredDelayed(int shard, double min, double max) {
         minDelayedPermille.set(shard, (int) (min * 1000));
         maxDelayedPermille.set(shard, (int) (max * 1000));
     }
 
-    /// Why this disk takes no more delayed messages; empty if it does. Early deletion makes no room for them, so on a
-    /// tight disk they get half of the space that is left before all sends are rejected.
+    /// Returns the reason to reject new delayed messages, or empty if the disk has space for them. Early deletion
+    /// frees no space for them, so under disk pressure they may use half of the space between the thresholds for
+    /// early deletion and for rejecting all sends.
     public Optional<String> delayedRejection() {
         var limits = config.settings().retention();
         if (usedPermille < 10 * limits.earlyPercent()) return Optional.empty();
@@ -48,7 +50,8 @@ public final class ClusterDisks {
                 .map(cause -> "the disk of node " + config.self() + " is " + usedPermille / 10 + " % full; " + cause);
     }
 
-    /// How pending messages fill this disk, and what to do; empty if they take little of it.
+    /// Returns a message with the disk usage of pending delayed messages and the remedy, or empty if they are
+    /// within their budget.
     public Optional<String> delayedCause() {
         if (!exceedsDelayedBudget()) return Optional.empty();
         return Optional.of("pending delayed messages and retries take " + sum(minDelayedPermille) / 10
@@ -56,8 +59,9 @@ public final class ClusterDisks {
                 + " free up space, enlarge the disk, or lower retention or retention-size");
     }
 
-    /// Whether due messages are delivered although sends are rejected: pending messages have filled the disk, and their
-    /// space can be reclaimed only after their delivery. They may use half of what sends leave free.
+    /// Returns whether due messages may be delivered although sends are rejected. This applies if pending messages
+    /// have filled the disk, because only delivery makes their space reclaimable. Deliveries may use half of the
+    /// space above the rejection threshold.
     public boolean mayDeliverOnFullDisk() {
         return exceedsDelayedBudget()
                 && usedPermille < 5 * (100 + config.settings().retention().rejectPercent());
@@ -72,7 +76,7 @@ public final class ClusterDisks {
         return IntStream.range(0, config.shards().size()).map(permille::get).sum();
     }
 
-    /// The disk as it would be without pending delayed messages, so that they cause no early deletion.
+    /// Returns this node's disk state, excluding pending delayed messages so that they cause no early deletion.
     DiskState own() {
         return new DiskState(
                 Math.max(0, usedPermille - sum(maxDelayedPermille)),
@@ -81,8 +85,9 @@ public final class ClusterDisks {
                         .toList());
     }
 
-    /// Whether the shard, which this node leads, must delete its oldest segment early to go on storing messages.
-    /// Without elections no other replica takes over from a leader whose disk is full, so only that disk counts.
+    /// Returns whether the shard, which this node leads, must delete its oldest segment early to keep storing
+    /// messages. Without elections no other replica takes over from a leader whose disk is full, so only that disk
+    /// counts.
     public boolean deletesEarly(int shard, Collection<NodeId> voters) {
         var needed = config.electsLeaders() ? voters : List.of(config.self());
         return DiskPressureRule.deletesEarly(
@@ -93,14 +98,14 @@ public final class ClusterDisks {
         var limits = config.settings().retention();
         if (node.equals(config.self())) return DiskPressureRule.pressure(limits, own(), shard);
         if (reports.isSilent(node)) return Pressure.BEYOND_HELP;
-        // An old report is no reason to delete: the deletions since then may have made room.
+        // A stale report does not justify deletion: later deletions may already have freed space.
         return reports.fresh(node)
                 .map(report -> DiskPressureRule.pressure(limits, report.disk(), shard))
                 .orElse(Pressure.HAS_ROOM);
     }
 
-    /// Says why retention does not relieve this node's disk; empty if the disk has room, or the logs fill it, or the
-    /// node already rejects sends, which it reports as such.
+    /// Returns a warning if the disk is nearly full of data that log retention cannot delete. Returns empty once
+    /// the node rejects sends, which is reported separately.
     Optional<String> warning() {
         var limits = config.settings().retention();
         var disk = own();

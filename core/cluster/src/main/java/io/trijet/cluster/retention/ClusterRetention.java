@@ -27,7 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// settings table, so that a node's values also apply while it is down. Values that an operator sets at runtime
 /// override them for every node, and so take effect even while nodes are down.
 public final class ClusterRetention {
-    /// The scope of the settings table that has each node's `FileSettings` under its name. Operators cannot name it.
+    /// The scope in the settings table that holds each node's `FileSettings` by node name. Operators cannot address
+    /// this scope.
     public static final String FILES_SCOPE = "files";
 
     private final NodeConfig config;
@@ -36,7 +37,7 @@ public final class ClusterRetention {
     private final NodeReports reports;
     private final ClusterDisks disks;
     private final DeletionForecasts forecasts = new DeletionForecasts();
-    /// The values of `table` that were parsed, because parsing one reads a whole configuration.
+    /// A cache of the parsed values of `table`, because parsing one value evaluates a whole configuration.
     private final Map<Map.Entry<ComparedSetting, String>, Optional<Long>> parsed = new ConcurrentHashMap<>();
 
     private volatile StoredSettings table;
@@ -57,7 +58,7 @@ public final class ClusterRetention {
         return agreement;
     }
 
-    /// The limits of every log: the longest time and the largest size of any node.
+    /// Returns the retention limits of every log: the longest time and the largest size configured on any node.
     public Retention.Limits limits() {
         return agreement.limits(config.settings().retention());
     }
@@ -70,14 +71,15 @@ public final class ClusterRetention {
         return forecasts;
     }
 
-    /// The agreement as it would be after this change. Throws `IllegalArgumentException` for a wrong key or value.
+    /// Returns the agreement that would result from this change. Throws `IllegalArgumentException` for an invalid
+    /// key or value.
     public RetentionAgreement after(SettingScope scope, SettingsChange change) {
         var reader = config.live().reader();
         var removed = change.removed().stream().map(reader::key).toList();
         return agreementWith(table.after(scope.toString(), reader.checked(change.set()), removed));
     }
 
-    /// What an operator should correct, each with what to do.
+    /// Returns the problems that an operator should correct, each with its remedy.
     public List<String> warnings() {
         var now = agreement;
         var warnings = new ArrayList<>(now.differences());
@@ -100,7 +102,8 @@ public final class ClusterRetention {
         agreement = agreementWith(table);
     }
 
-    /// The change that brings the recorded files in `latest` up to date; empty if they are.
+    /// Returns the change that brings the `FileSettings` recorded in `latest` up to date, or empty if they are
+    /// current.
     public Optional<SettingsChange> unrecorded(StoredSettings latest) {
         var recorded = latest.of(FILES_SCOPE);
         var changed = new TreeMap<String, String>();
@@ -139,14 +142,15 @@ public final class ClusterRetention {
         return new RetentionAgreement(nodes);
     }
 
-    /// What the running process of a node was started with.
+    /// Returns the settings that the node's running process was started with, or empty without a recent report.
     private Optional<FileSettings> reported(NodeId node) {
         return node.equals(config.self())
                 ? Optional.of(own)
                 : reports.fresh(node).map(NodeReport::settings);
     }
 
-    /// A larger value counts as soon as it is reported, a smaller one only once it is recorded.
+    /// Returns a node's effective file settings. An increase applies as soon as it is reported, a decrease only
+    /// once it is recorded in the log.
     private Optional<FileSettings> file(NodeId node, StoredSettings settings) {
         var recorded =
                 Optional.ofNullable(settings.of(FILES_SCOPE).get(node.name())).flatMap(FileSettings::decode);

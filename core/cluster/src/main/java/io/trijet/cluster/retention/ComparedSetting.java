@@ -46,7 +46,7 @@ public enum ComparedSetting {
         this.value = value;
     }
 
-    /// The name in the configuration file.
+    /// Returns the key in the configuration file.
     public String key() {
         return key;
     }
@@ -55,7 +55,8 @@ public enum ComparedSetting {
         return value.applyAsLong(settings);
     }
 
-    /// Reads a value as the configuration file has it. Empty if only a later version understands the text.
+    /// Parses a value in the configuration file's format. Returns empty if only a later version understands the
+    /// text.
     public Optional<Long> parse(String text, LiveSettings live) {
         try {
             return Optional.of(valueIn(live.reader().settings(live.first(), Map.of(key, text), Map.of())));
@@ -64,8 +65,8 @@ public enum ComparedSetting {
         }
     }
 
-    /// Whether the cluster acts on the largest value. Otherwise each leader uses its own, and a difference is only
-    /// reported.
+    /// Returns whether the cluster applies the largest value of any node. Otherwise each leader uses its own, and a
+    /// difference is only reported.
     public boolean isLargestUsed() {
         return this != TRANSACTION_CHECK_MAX;
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// For each shard of this node, the counter of the messages that a different retention would delete. Thread-safe.
 public final class DeletionForecasts {
-    /// Counts for one shard. Any thread may ask; the answer comes on the shard's lane.
+    /// Counts the messages that one shard would delete. Thread-safe; the result is delivered on the shard's lane.
     public interface Forecast {
         void count(RetentionAgreement after, QueryCaller<Long> messages);
     }

@@ -10,16 +10,16 @@ import java.util.List;
 /// Early deletion loses acknowledged messages on every replica. It is therefore allowed only if the shard cannot
 /// continue with the replicas that have space, and can continue once the deletion has relieved the others.
 final class DiskPressureRule {
-    /// Early deletion leaves the logs at least this share of the disk. If other data leaves them less, the logs are
-    /// not what fills the disk.
+    /// The minimum share of the disk that early deletion leaves to the logs. If other data leaves them less, the
+    /// logs are not considered the cause of the pressure.
     private static final int LEFT_TO_THE_LOGS_PERMILLE = 100;
 
-    /// What deleting a shard's log would do for one replica.
+    /// A replica's disk pressure, and whether deleting the shard's log would relieve it.
     enum Pressure {
         HAS_ROOM,
-        /// The disk is tight, and the shard's log is a cause.
+        /// The disk is nearly full, and the shard's log is one cause.
         RELIEVABLE,
-        /// The disk is tight for another reason, or the replica is gone.
+        /// The disk is nearly full for a reason other than this shard's log, or the replica is unreachable.
         BEYOND_HELP
     }
 
@@ -28,7 +28,7 @@ final class DiskPressureRule {
     static Pressure pressure(Retention.Limits limits, DiskState disk, int shard) {
         if (!isTight(limits, disk)) return Pressure.HAS_ROOM;
         if (isFilledByOtherData(limits, disk)) return Pressure.BEYOND_HELP;
-        // A small log is not emptied while a large one on the same disk still has much to give.
+        // Spare a small log while a much larger one on the same disk can still be reduced.
         boolean isLarge = 2 * disk.reclaimableBy(shard) >= Collections.max(disk.reclaimablePermille());
         return isLarge ? Pressure.RELIEVABLE : Pressure.BEYOND_HELP;
     }
@@ -41,7 +41,8 @@ final class DiskPressureRule {
         return disk.fixedPermille() > 10 * limits.earlyPercent() - LEFT_TO_THE_LOGS_PERMILLE;
     }
 
-    /// The shard needs a majority of these replicas to store messages.
+    /// Returns whether early deletion is both necessary and sufficient to give a majority of the replicas free
+    /// space.
     static boolean deletesEarly(List<Pressure> replicas) {
         int majority = replicas.size() / 2 + 1;
         int withRoom = Collections.frequency(replicas, Pressure.HAS_ROOM);

@@ -31,7 +31,7 @@ public record FileSettings(Map<ComparedSetting, Long> values, String archive) {
         return new FileSettings(values, archive);
     }
 
-    /// The larger of each value, and this archive.
+    /// Returns settings with the larger of each pair of values, and with this instance's archive location.
     FileSettings atLeast(FileSettings other) {
         var larger = new EnumMap<ComparedSetting, Long>(ComparedSetting.class);
         larger.putAll(values);
@@ -45,7 +45,7 @@ public record FileSettings(Map<ComparedSetting, Long> values, String archive) {
         return text.add(ARCHIVE + "=" + archive).toString();
     }
 
-    /// Empty if the text is malformed.
+    /// Parses the text form. Returns empty if it is malformed.
     static Optional<FileSettings> decode(String text) {
         var parts = BEFORE_ARCHIVE.split(text, 2);
         if (parts.length < 2) return Optional.empty();

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// What a node reports to the others once a second: its compared settings and the state of its disk.
+/// The report that a node sends to the others once a second: its compared settings and the state of its disk.
 ///
 /// ```
 ///  0      2        3
@@ -44,7 +44,7 @@ public final class NodeReport {
         return MemorySegment.ofArray(out.put(text).array());
     }
 
-    /// Empty if the bytes are not a report.
+    /// Decodes a report. Returns empty if it is malformed.
     public static Optional<NodeReport> decode(MemorySegment bytes) {
         if (bytes.byteSize() < FIXED_BYTES || bytes.byteSize() > MAX_BYTES) return Optional.empty();
         var in = ByteBuffer.wrap(bytes.toArray(ValueLayout.JAVA_BYTE));

@@ -12,11 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The last report of each node, and for how long a node has been silent or down. The first shard's lane writes; any
 /// thread reads.
 final class NodeReports {
-    /// Reports come every second. An older one may describe a process that has ended.
+    /// The age at which a report becomes stale and may describe a terminated process. Reports arrive every second.
     private static final long FRESH_NANOS = Duration.ofSeconds(10).toNanos();
-    /// A restart is shorter than this, so it never makes the other replicas delete early.
+    /// The time without reports after which a node counts as silent. It is longer than a restart takes, so a
+    /// restart never causes early deletion on other replicas.
     private static final long BRIEF_SILENCE_NANOS = Duration.ofMinutes(5).toNanos();
-    /// A node whose settings were never known is waited for until it has been down for so long.
+    /// How long a node with unknown settings must be down before retention stops waiting for it.
     private static final long LONG_ABSENCE_NANOS = Duration.ofHours(24).toNanos();
 
     private final Clock clock;
@@ -31,13 +32,13 @@ final class NodeReports {
         startedNanos = clock.nanos();
     }
 
-    /// Returns true if the node's settings are new, or differ from its last report.
+    /// Stores a report. Returns true if it is the node's first, or if its settings differ from the previous report.
     boolean put(NodeId node, NodeReport report) {
         var before = received.put(node, new Received(report, clock.nanos()));
         return before == null || !before.report.settings().equals(report.settings());
     }
 
-    /// Forgets the nodes that are not `members`, and notes since when each of `down` has been down.
+    /// Removes the stale reports of non-members, and records when each node in `down` went down.
     void observe(Collection<NodeId> members, Collection<NodeId> down) {
         received.keySet()
                 .removeIf(node -> !members.contains(node) && fresh(node).isEmpty());
@@ -55,7 +56,7 @@ final class NodeReports {
                 .map(Received::report);
     }
 
-    /// True for a node that has been down for minutes, and for one whose version sends no reports.
+    /// Returns whether the node has sent no report for minutes, because it is down or its version sends none.
     boolean isSilent(NodeId node) {
         var last = received.get(node);
         return clock.nanos() - (last == null ? startedNanos : last.atNanos) >= BRIEF_SILENCE_NANOS;
@@ -66,7 +67,7 @@ final class NodeReports {
         return since != null && clock.nanos() - since >= LONG_ABSENCE_NANOS;
     }
 
-    /// True until every running node has had time to report to this process.
+    /// Returns true until every running node has had time to report to this process.
     boolean isStarting() {
         return clock.nanos() - startedNanos < FRESH_NANOS;
     }

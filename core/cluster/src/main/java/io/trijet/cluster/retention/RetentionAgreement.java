@@ -26,24 +26,24 @@ public final class RetentionAgreement {
     /// The value of a setting while some node's value is unknown.
     public static final long UNLIMITED = Long.MAX_VALUE;
 
-    /// How every warning about differing settings begins.
+    /// The prefix of every warning about differing settings.
     public static final String NODES_DIFFER = "nodes differ in ";
 
     private final SortedMap<NodeId, NodeValues> nodes;
-    /// Computed once, because the log's indexes ask after every commit.
+    /// The largest known value of each setting. Precomputed, because the log's indexes read it after every commit.
     private final Map<ComparedSetting, Long> largestKnown = new EnumMap<>(ComparedSetting.class);
 
-    /// The values in effect on one node. What is not known is missing.
+    /// The values in effect on one node. Unknown values are absent.
     record NodeValues(Map<ComparedSetting, Long> values, Optional<String> archive) {}
 
-    /// `nodes` includes this node, whose values are all known.
+    /// Creates the agreement. `nodes` must include this node, whose values are all known.
     RetentionAgreement(SortedMap<NodeId, NodeValues> nodes) {
         this.nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         for (var node : nodes.values())
             node.values.forEach((setting, value) -> largestKnown.merge(setting, value, Math::max));
     }
 
-    /// The cluster's value: the largest of any node, or `UNLIMITED`.
+    /// Returns the largest value of any node, or `UNLIMITED` if some node's value is unknown.
     public long largest(ComparedSetting setting) {
         return unknown(setting).isEmpty() ? largestKnown(setting) : UNLIMITED;
     }
@@ -56,7 +56,7 @@ public final class RetentionAgreement {
         return known(setting).min().orElseThrow();
     }
 
-    /// The limits of every log, with the disk thresholds of `own`.
+    /// Returns the retention limits of every log, with the disk thresholds taken from `own`.
     public Retention.Limits limits(Retention.Limits own) {
         return new Retention.Limits(
                 Duration.ofMillis(largest(ComparedSetting.RETENTION)),
@@ -65,7 +65,7 @@ public final class RetentionAgreement {
                 own.rejectPercent());
     }
 
-    /// False if two nodes are known to have different archives, or only one of them has one.
+    /// Returns false if two nodes are known to have different archives, or only one of them has an archive.
     public boolean hasOneArchive() {
         return nodesByValue(NodeValues::archive).size() == 1;
     }
@@ -83,7 +83,7 @@ public final class RetentionAgreement {
                 .toList();
     }
 
-    /// One sentence for each setting in which nodes differ, with the nodes, their values and what to do.
+    /// Returns a warning for each setting in which nodes differ, with the nodes, their values and the remedy.
     List<String> differences() {
         var sentences = new ArrayList<String>();
         for (var setting : ComparedSetting.values()) {
@@ -104,7 +104,7 @@ public final class RetentionAgreement {
         return sentences;
     }
 
-    /// Names the nodes whose unknown settings keep the cluster from deleting; empty if there are none.
+    /// Returns a warning that names the nodes whose unknown settings suspend deletion, or empty if there are none.
     Optional<String> pause() {
         for (var setting : List.of(ComparedSetting.RETENTION, ComparedSetting.RETENTION_SIZE)) {
             var unknown = unknown(setting);
