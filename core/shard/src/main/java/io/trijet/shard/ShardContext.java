@@ -21,12 +21,12 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
         return number == 0;
     }
 
-    /// The address that messages and their ids name, at which tools ask for them.
+    /// Returns the address stored in messages and their ids, which tools use to look the messages up.
     public Address storeHost() {
         return config.publicAddress().flatMap(one -> one.storeHostOf(number)).orElse(config.addressOf(number));
     }
 
-    /// Whether the member is to have this shard's messages.
+    /// Returns whether the member is assigned a replica of this shard.
     public boolean isKeptBy(NodeId member) {
         return config.nodes().keeps(number, member);
     }
@@ -51,7 +51,7 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
         return tuning().get(tunable);
     }
 
-    /// Runs `task` on the shard's lane so many nanoseconds from now.
+    /// Runs `task` on the shard's lane after a delay of `nanos`.
     public Lane.Timer after(long nanos, Runnable task) {
         return lane.at(clock().nanos() + nanos, task);
     }

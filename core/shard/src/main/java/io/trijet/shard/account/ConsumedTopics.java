@@ -20,7 +20,7 @@ public final class ConsumedTopics {
         return groups;
     }
 
-    /// The groups that have an account of the topic. That includes the owner of a retry or dead-letter topic.
+    /// Returns the groups that consume the topic, including the owner of a retry or dead-letter topic.
     public static SortedSet<String> groupsOf(BrokerState state, String topic) {
         var groups = groups(state);
         var owner = Names.groupOf(topic).orElse("");
@@ -30,7 +30,7 @@ public final class ConsumedTopics {
         return groups;
     }
 
-    /// The topics of which the group has an account, including its retry and dead-letter topics.
+    /// Returns the topics that the group consumes, including its retry and dead-letter topics.
     public static SortedSet<String> of(BrokerState state, String group) {
         var topics = new TreeSet<>(state.startedTopics(group));
         for (var queue : state.offsetsOf(group).keySet()) topics.add(queue.topic());
@@ -40,7 +40,7 @@ public final class ConsumedTopics {
         return topics;
     }
 
-    /// Whether the group is running with other `subscriptions`, so that it does not want the topic any more.
+    /// Returns whether the group has abandoned the topic: it is running, but its `subscriptions` omit the topic.
     public static boolean isAbandoned(String group, String topic, Set<String> subscriptions) {
         return !subscriptions.isEmpty() && !subscriptions.contains(topic) && !isOwn(group, topic);
     }

@@ -30,16 +30,17 @@ import java.util.stream.Stream;
 
 /// Counts dropped messages in the replicated state, from `FeatureLevel.ACCOUNTS` on. Owned by the shard's lane.
 ///
-/// The leader's state machine shows it every change before the append, so no handler can move a group past messages
-/// unnoticed. The count goes into the same record as its cause: the next leader has both or neither.
+/// The leader's state machine passes every change to this class before the append, so no handler can move a group past
+/// messages unnoticed. The count goes into the same record as its cause: the next leader has both or neither.
 public final class DropRecorder {
-    /// Totals of one shard. Beyond, and without memory, a drop counts for `Drop.ANY` group and topic.
+    /// The maximum number of drop totals per shard. Beyond this limit, or when memory is exhausted, a drop is
+    /// counted under the group and topic `Drop.ANY`.
     private static final Tunable MAX_TOTALS = new Tunable("DropRecorder.MAX_TOTALS", 10_000, 1);
 
-    /// With the longest names, so many drops or watermarks fit a small record.
+    /// The number of drops or watermarks that fit in a small record, even with the longest names.
     private static final int RECORD_ELEMENTS = 512;
 
-    /// Parts of the shard that know what a change drops.
+    /// The shard components needed to determine which messages a change drops.
     public record Sources(
             StateMachine machine, ConsumeQueues queues, MessageWriter writer, Timers timers, FeatureLevel level) {}
 
@@ -57,18 +58,21 @@ public final class DropRecorder {
         return sources.level.current() >= FeatureLevel.ACCOUNTS;
     }
 
-    /// Counts the messages of these queues that retention has deleted ahead of the group. For the leader.
+    /// Counts the messages in these queues that retention deleted before the group consumed them. Called on the
+    /// leader.
     public void sweep(String group, Collection<QueueKey> queues) {
         propose(tally -> queues.forEach(queue -> tally.swept(group, queue, context.number())));
     }
 
-    /// The leader moves a pull away from this offset. That is all it learns of a broadcasting consumer's progress.
+    /// Called when the leader corrects a pull's out-of-range offset. This is the only information that it gets
+    /// about a broadcasting consumer's progress.
     public void pullMoved(GroupOffset asked, boolean isBroadcasting) {
         if (isBroadcasting || machine.offset(asked.group(), asked.queue()).isEmpty())
             propose(tally -> tally.missed(asked));
     }
 
-    /// Without memory for its watermarks a count waits, at the latest until the group's offset moves.
+    /// Proposes the drops that `count` finds. If there is no memory for their watermarks, counting is deferred, at
+    /// most until the group's offset moves.
     private void propose(Consumer<DropTally> count) {
         if (!isEnabled() || tally(count).isEmpty()) return;
         machine.flushOffsets();
@@ -79,7 +83,7 @@ public final class DropRecorder {
                     AppendListener.NOBODY);
     }
 
-    /// The changes to append instead of the proposed one.
+    /// Returns the changes to append in place of `proposed`, which also record the messages that it drops.
     public List<StateChange> withDrops(StateChange proposed) {
         var given = proposed instanceof StateChange.Dropped dropped
                 ? dropped
@@ -110,8 +114,9 @@ public final class DropRecorder {
         }
     }
 
-    /// The delayed messages or retries that go with a topic, for each of its groups: afterwards nothing shows which
-    /// those were. The tally lacks messages that are not indexed yet.
+    /// Returns the drops for the delayed messages or retries that are deleted with a topic. There is one per
+    /// consumer group, because the topic's groups are unknown after the deletion. The count omits messages that are
+    /// not indexed yet.
     private Stream<Drop> timersOf(String topic) {
         var amount = sources.timers.tally().snapshot().to(topic);
         boolean isIndexed = Stream.of(Names.TIMER_TOPIC, Names.SCHEDULE_TOPIC)
@@ -131,7 +136,8 @@ public final class DropRecorder {
         return tally;
     }
 
-    /// Watermarks leave at least as much memory to new offsets as the table takes.
+    /// Returns whether the new watermarks fit in memory. The drop table may not grow larger than the memory still
+    /// free for new offsets.
     private boolean hasRoomFor(List<GroupOffset> watermarks) {
         var table = machine.state().dropTable();
         long bytes = 0;
@@ -151,7 +157,8 @@ public final class DropRecorder {
                 machine.admission().freeBytes());
     }
 
-    /// Takes the names from the drops that need a new total for which there is no room.
+    /// Merges the drops by key. A drop that needs a new total for which there is no room is counted under
+    /// `Drop.ANY`.
     static List<Drop> bounded(List<Drop> drops, Set<DropTable.Key> known, int roomCount, long roomBytes) {
         int freeCount = roomCount;
         long freeBytes = roomBytes;
@@ -169,7 +176,8 @@ public final class DropRecorder {
         return List.copyOf(kept.values());
     }
 
-    /// The counts come first: a leader change between the pieces may count twice, but hides nothing.
+    /// Splits an oversized change into several. The counts come first, so a leader change between the pieces may
+    /// count a drop twice but never misses one.
     static List<StateChange> inPieces(StateChange.Dropped whole) {
         var pieces = new ArrayList<StateChange>();
         whole.drops().stream()

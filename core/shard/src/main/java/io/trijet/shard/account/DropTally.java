@@ -19,8 +19,8 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Works out which messages one record takes from consumer groups, from the state before that record. It changes
-/// nothing. Owned by the shard's lane, for one call on the leader.
+/// Computes which messages one record drops for each consumer group, from the state before that record. It modifies no
+/// state. Owned by the shard's lane, for one call on the leader.
 final class DropTally {
     private final BrokerState state;
     private final ConsumeQueues queues;
@@ -50,7 +50,8 @@ final class DropTally {
         if (drop.count() > 0 || !drop.isExact()) drops.merge(DropTable.Key.of(drop), drop, Drop::plus);
     }
 
-    /// The group's offset moves. If it moves back to deleted messages, they must not count when it passes them again.
+    /// Counts the expired messages that an offset change skips. If the offset moves back to deleted messages, sets
+    /// a watermark so that they are not counted when it passes them again.
     void moved(GroupOffset to) {
         if (queues.minOffset(to.queue()) == 0) return;
         var account = account(to.group(), to.queue());
@@ -59,7 +60,8 @@ final class DropTally {
         if (settled > Math.max(to.queueOffset(), account.watermark().orElse(0))) mark(to.group(), to.queue(), settled);
     }
 
-    /// A reset ends all deliveries of the queue, but the messages from its offset on come again.
+    /// Counts the messages that an offset reset skips. A reset ends all deliveries of the queue, but the messages
+    /// from the new offset on are delivered again, so they do not count.
     void reset(GroupOffset to) {
         moved(to);
         long skipped = account(to.group(), to.queue()).unreadBelow(to.queueOffset());
@@ -77,7 +79,8 @@ final class DropTally {
         }
     }
 
-    /// The dead letters stay. Without `cleanOffsets` so do the unread messages, for the next group of that name.
+    /// Counts the messages dropped by deleting a group. Its dead letters remain. Without `cleanOffsets`, its unread
+    /// messages also remain, for a later group of the same name.
     void groupDeleted(String group, boolean cleanOffsets) {
         deliveriesDeleted(group, state.deliveriesOf(group));
         if (!cleanOffsets || state.offsetsOf(group).isEmpty()) return;
@@ -105,8 +108,8 @@ final class DropTally {
                 (queue, popped) -> add(Drop.of(group, queue.topic(), DropReason.DELETION, popped.messageCount())));
     }
 
-    /// Counts what has expired ahead of a group that does not move. A queue in which the group has no offset yet, and
-    /// would start at the oldest message, is tracked from that message on.
+    /// Counts the messages that expired while the group's offset did not move. If the group has no offset in the
+    /// queue yet and would start at the oldest message, starts tracking from that message.
     void swept(String group, QueueKey queue, int shard) {
         var account = account(group, queue);
         long expired = account.expiredBelow(Long.MAX_VALUE);
@@ -121,13 +124,15 @@ final class DropTally {
                 && account.watermark().isPresent()) mark(group, queue, DropTable.NO_WATERMARK);
     }
 
-    /// Whether the queue came after the group's start. Without a recorded start, every queue did.
+    /// Returns whether the queue was added after the group started consuming the topic; true if no start is
+    /// recorded.
     private boolean isAdded(String group, QueueKey queue, int shard) {
         var counts = state.queueCountsAtStart(group, queue.topic()).orElse(List.of());
         return shard >= counts.size() || queue.queueId() >= counts.get(shard);
     }
 
-    /// A consumer that stores its own offsets asks for a deleted message. One that asks for offset 0 may be new.
+    /// Counts the messages missed by a consumer that stores its own offsets and requests a deleted message. A
+    /// request for offset 0 is ignored, because the consumer may be new.
     void missed(GroupOffset asked) {
         var known = account(asked.group(), asked.queue());
         if (asked.queueOffset() <= 0) return;
@@ -137,8 +142,9 @@ final class DropTally {
             mark(asked.group(), asked.queue(), known.range().minOffset());
     }
 
-    /// What lies below a queue that is whole went with an earlier topic of its name, and was counted then. The first
-    /// offset of an unused queue rises when other topics are deleted, which drops nothing.
+    /// Counts the expired messages below `end`. Skips a queue that has lost no message since its topic was created:
+    /// lower offsets belonged to a deleted topic of the same name, and were counted then. An unused queue's first
+    /// offset also rises when other topics are deleted, which drops nothing.
     private void expired(String group, QueueKey queue, QueueAccount account, long end) {
         long count = account.expiredBelow(Math.min(end, queues.usedEnd(queue)));
         if (count > 0 && !queues.isWhole(queue))
@@ -149,7 +155,7 @@ final class DropTally {
         watermarks.add(new GroupOffset(group, queue, watermark));
     }
 
-    /// As of the end of the log, like the state.
+    /// Returns the group's account in the queue as of the log end, consistent with `state`.
     private QueueAccount account(String group, QueueKey queue) {
         return QueueAccount.of(state, group, queue, new QueueRange(queues.minOffset(queue), writer.nextOffset(queue)));
     }

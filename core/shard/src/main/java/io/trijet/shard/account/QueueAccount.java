@@ -6,20 +6,20 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.util.OptionalLong;
 
-/// Where a consumer group stands in one queue that holds the messages of `range`. Pure. Popped messages lie below the
+/// A consumer group's progress in one queue that holds the messages of `range`. Pure. Popped messages lie below the
 /// offset, and are counted from their deliveries.
 public record QueueAccount(OptionalLong offset, OptionalLong watermark, QueueRange range) {
     public static QueueAccount of(BrokerState state, String group, QueueKey queue, QueueRange range) {
         return new QueueAccount(state.offset(group, queue), state.dropTable().watermark(group, queue), range);
     }
 
-    /// The messages from the group's offset on, including those that retention has deleted. A group that never
-    /// consumed the queue has all of it ahead.
+    /// Returns the number of messages from the group's offset on, including those that retention has deleted. For a
+    /// group without an offset, counts all stored messages.
     public long lag() {
         return Math.max(0, range.maxOffset() - offset.orElse(range.minOffset()));
     }
 
-    /// Those of them that are stored.
+    /// Returns the number of unread messages that are still stored.
     long unread() {
         return unreadBelow(range.maxOffset());
     }
@@ -32,12 +32,14 @@ public record QueueAccount(OptionalLong offset, OptionalLong watermark, QueueRan
         return offset.isPresent() || watermark.isPresent();
     }
 
-    /// Every message below is consumed, popped or counted as dropped, or was never owed to the group.
+    /// Returns the offset below which every message is consumed, popped or counted as dropped, or was never owed to
+    /// the group.
     long settledEnd() {
         return isTracked() ? Math.max(offset.orElse(0), watermark.orElse(0)) : range.minOffset();
     }
 
-    /// The messages below `end` that are gone although the group was owed them, and that are not counted yet.
+    /// Returns the number of messages below `end` that were deleted before the group consumed them, and are not yet
+    /// counted as dropped.
     long expiredBelow(long end) {
         return Math.max(0, Math.min(end, range.minOffset()) - settledEnd());
     }

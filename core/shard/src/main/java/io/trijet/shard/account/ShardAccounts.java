@@ -22,19 +22,19 @@ import java.util.stream.Stream;
 
 /// The accounts of all consumer groups on one replica, at one moment. Immutable and thread-safe.
 ///
-/// It stores no figure. Each is computed on request from snapshots of its owners, which cost next to nothing to take:
-/// the state has offsets and deliveries, and the indexes have queues, timers and `undecided` transactions by topic.
+/// No count is stored. Each is computed on demand from cheap snapshots: the state provides offsets and deliveries, and
+/// the indexes provide queues, timers and `undecided` transactions by topic.
 public record ShardAccounts(
         BrokerState state,
         SortedMap<QueueKey, QueueRange> ranges,
         TimerTally.Snapshot timers,
         Map<String, Long> undecided) {
-    /// Those of a replica without timers and transactions.
+    /// Creates the accounts of a replica that has no timers or transactions.
     public ShardAccounts(BrokerState state, SortedMap<QueueKey, QueueRange> ranges) {
         this(state, ranges, new TimerTally.Snapshot(PersistentMap.empty(), true), Map.of());
     }
 
-    /// False while timers or transactions are missing from the accounts, because they are not counted yet.
+    /// Returns false while the accounts lack timers or transactions that have not been counted yet.
     public boolean isComplete() {
         return timers.isKnown() && !undecided.containsKey(PendingTransaction.UNKNOWN_TOPIC);
     }
@@ -43,8 +43,9 @@ public record ShardAccounts(
         return ConsumedTopics.groups(state);
     }
 
-    /// Gives each group's accounts, by topic, to one thread. It adds up a topic's queues only once, so a pass over all
-    /// groups takes time for their offsets, and not for every group in every queue.
+    /// Returns a function from a group to its per-topic accounts; the function is not thread-safe. It caches each
+    /// topic's message count, so a pass over all groups takes time proportional to their offsets, not to groups
+    /// times queues.
     public Function<String, List<Account>> byGroup() {
         var storedCounts = new HashMap<String, Long>();
         return group -> topicsOf(group).stream()
@@ -52,7 +53,7 @@ public record ShardAccounts(
                 .toList();
     }
 
-    /// The group's retry and dead-letter topics are left out until they have had a message.
+    /// Returns the group's topics. Its retry and dead-letter topics are omitted until they have had a message.
     public SortedSet<String> topicsOf(String group) {
         var topics = ConsumedTopics.of(state, group);
         topics.removeIf(topic -> ConsumedTopics.isOwn(group, topic)
@@ -62,7 +63,7 @@ public record ShardAccounts(
         return topics;
     }
 
-    /// What waits outside the topic's queues, whether a group consumes it or not.
+    /// Returns the topic's group-independent counts: its pending delayed messages and undecided transactions.
     public Account ofAnyGroup(String topic) {
         return new Account(Drop.ANY, topic, 0, 0, 0, delayed(topic), undecided.getOrDefault(topic, 0L), 0, 0);
     }
@@ -96,7 +97,8 @@ public record ShardAccounts(
                 state.pendingResetsOf(group, topic).size());
     }
 
-    /// The messages that retention has deleted ahead of the group, and that are not in the state's totals yet.
+    /// Returns the messages that retention deleted before the group consumed them, and that the state's totals do
+    /// not include yet.
     public Drop uncounted(String group, String topic) {
         long count = queues(group, topic)
                 .mapToLong(queue -> queue.expiredBelow(Long.MAX_VALUE))
@@ -110,7 +112,7 @@ public record ShardAccounts(
         return count;
     }
 
-    /// The stored messages below the group's offsets.
+    /// Returns the number of stored messages below the group's offsets in the topic.
     private long passedCount(String group, String topic) {
         long count = 0;
         for (var offset : QueueKey.ofTopic(state.offsetsOf(group), topic).entrySet()) {

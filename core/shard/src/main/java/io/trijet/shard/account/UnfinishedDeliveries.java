@@ -20,10 +20,11 @@ import java.util.stream.LongStream;
 /// Ends deliveries that no consumer has acknowledged, and counts as dropped those whose message is gone. Owned by the
 /// shard's lane.
 public record UnfinishedDeliveries(StateMachine machine, ConsumeQueues queues, Meter meter) {
-    /// With the longest names, so many fit a small record.
+    /// The maximum number of messages per change, which fits in a small record even with the longest names.
     private static final Tunable MAX_AT_ONCE = new Tunable("UnfinishedDeliveries.MAX_AT_ONCE", 512, 1);
 
-    /// The messages are of one group and one queue. False if this node does not lead.
+    /// Ends the deliveries of `messages`, which must all belong to one group and queue. Returns false if this node
+    /// is not the leader.
     public boolean end(List<GroupOffset> messages) {
         if (messages.isEmpty()) return true;
         var group = messages.getFirst().group();
@@ -40,7 +41,7 @@ public record UnfinishedDeliveries(StateMachine machine, ConsumeQueues queues, M
         return true;
     }
 
-    /// Some of the queue's popped messages that are gone, and whose consumers have run out of time.
+    /// Returns a batch of the queue's popped messages that have been deleted and whose invisible time has expired.
     public List<GroupOffset> expired(String group, QueueKey queue, long nowMillis, Tuning tuning) {
         long minOffset = queues.minOffset(RetryQueues.stored(group, queue));
         return machine.state().deliveries(group, queue).all().stream()

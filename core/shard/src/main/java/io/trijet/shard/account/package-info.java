@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// What a shard owes each consumer group, and the counting of what it drops.
+/// Accounting of the messages that each consumer group has yet to consume, and of those that were dropped.
 @NullMarked
 package io.trijet.shard.account;
 

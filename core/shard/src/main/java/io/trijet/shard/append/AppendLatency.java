@@ -10,15 +10,16 @@ import java.util.TreeMap;
 /// (RocketMQ: `StoreStatsService`). Owned by the shard's lane.
 public final class AppendLatency {
     private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
-    /// Upper bounds of the classes in milliseconds; longer times are counted in a last class.
+    /// The exclusive upper bounds of the histogram buckets, in milliseconds. Longer times go into an overflow
+    /// bucket.
     private static final long[] BELOW_MILLIS = {1, 10, 50, 100, 200, 500, 1000, 2000, 3000, 4000, 5000, 10_000};
 
-    /// Classes for each power of two.
+    /// The number of fine-grained buckets per power of two.
     private static final int STEPS = 4;
 
     private long[] thisMinute = new long[BELOW_MILLIS.length + 1];
     private long[] lastMinute = thisMinute.clone();
-    /// Since the start, by `fineClass`.
+    /// The fine-grained histogram since startup, indexed by `fineClass`.
     private final long[] fine = new long[Long.SIZE * STEPS];
     private long minuteBegan;
     private long longestMillis;
@@ -41,8 +42,8 @@ public final class AppendLatency {
         return shift * STEPS + (int) (micros >> shift) - STEPS;
     }
 
-    /// All since the start, by the upper bounds of their classes in microseconds. A bound is at most a quarter too
-    /// high.
+    /// Returns the histogram since startup, keyed by each bucket's upper bound in microseconds. A bound overstates
+    /// a latency by at most 25 %.
     public SortedMap<Long, Long> counts() {
         var counts = new TreeMap<Long, Long>();
         for (int i = 0; i < fine.length; i++)
@@ -62,7 +63,7 @@ public final class AppendLatency {
         return longestMillis;
     }
 
-    /// Distribution in the last full minute: below 1, 10, 50, 100, 200, 500 ms, 1, 2, 3, 4, 5, 10 s, and
+    /// Returns the histogram of the last full minute: below 1, 10, 50, 100, 200, 500 ms, 1, 2, 3, 4, 5, 10 s, and
     /// longer.
     public long[] lastMinute(long nowNanos) {
         turn(nowNanos);

@@ -3,15 +3,15 @@ package io.trijet.shard.append;
 
 /// Outcome of an appended record, as far as it is known.
 public enum AppendOutcome {
-    /// The record is safe (committed), as the mode promises.
+    /// The record is committed, with the guarantee of the replication mode.
     SAFE,
-    /// Stored here, but no replica is connected; it becomes safe once one has it.
+    /// The record is stored locally, but no replica is connected. It is committed once a replica has it.
     NO_REPLICA,
-    /// Stored here, but no replica confirmed it in time; it may still become safe.
+    /// The record is stored locally, but no replica acknowledged it in time. It may still be committed.
     REPLICA_TIMEOUT,
-    /// Written here, but the disk did not confirm it in time.
+    /// The record is written locally, but the fsync did not complete in time.
     FLUSH_TIMEOUT,
-    /// This node lost the leadership, so the record may or may not survive. Send no answer and close the
+    /// This node lost the leadership, so the record may or may not survive. Send no response and close the
     /// connection.
     UNKNOWN
 }

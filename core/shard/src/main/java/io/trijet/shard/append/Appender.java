@@ -49,22 +49,23 @@ public final class Appender {
         this.safeTimes = new AppendLatency(clock.nanos());
     }
 
-    /// True if records may be appended now.
+    /// Returns whether records may be appended now.
     public boolean isOpen() {
         return open && !fenced;
     }
 
-    /// True while this node leads and reports outcomes, even if it accepts no new appends.
+    /// Returns true while this node leads and reports outcomes, even if it accepts no new appends.
     public boolean isLeading() {
         return open;
     }
 
-    /// Where the log ended when this node began to lead, the last time.
+    /// Returns the log end at the time when this node last became the leader.
     public long leadsFrom() {
         return leadsFrom;
     }
 
-    /// Where the last record of this leadership ends that deletes a topic; 0 if there is none.
+    /// Returns the end position of the last topic deletion record appended during this leadership, or 0 if there is
+    /// none.
     public long topicDeletionEnd() {
         return topicDeletionEnd;
     }
@@ -73,30 +74,30 @@ public final class Appender {
         topicDeletionEnd = recordEnd;
     }
 
-    /// How many appends were begun, completed or not.
+    /// Returns the number of appends started, whether or not they completed.
     public long appendCount() {
         return appendCount;
     }
 
-    /// Stops appends during a leadership transfer.
+    /// Blocks or unblocks appends. Used during a leadership transfer.
     public void fence(boolean isFenced) {
         fenced = isFenced;
     }
 
-    /// Store time for the next message: wall-clock time, but never before an earlier record's. One that is far ahead
-    /// comes from a wrong clock and is not followed.
+    /// Returns the store time for the next message: the wall-clock time, but not earlier than the previous store
+    /// time. A previous time far in the future is attributed to a wrong clock and ignored.
     public long nextTimestamp() {
         long now = clock.wallMillis();
         lastTimestamp = lastTimestamp - now > WRONG_MILLIS ? now : Math.max(lastTimestamp, now);
         return lastTimestamp;
     }
 
-    /// A message with this store time exists.
+    /// Records the store time of an existing message, so that later store times are not lower.
     public void sawTimestamp(long storeTimestamp) {
         lastTimestamp = Math.max(lastTimestamp, storeTimestamp);
     }
 
-    /// Store time of the newest message so far.
+    /// Returns the store time of the newest message.
     public long newestTimestamp() {
         return lastTimestamp;
     }
@@ -120,8 +121,9 @@ public final class Appender {
         return end;
     }
 
-    /// Reports the outcome of everything appended so far: at once if it is safe already, or if no replica is
-    /// connected that could make it safe. The caller has checked `isLeading` and `PendingAppends.hasRoom`.
+    /// Notifies `waiter` of the outcome of all records appended so far; immediately if they are already committed,
+    /// or if no replica is connected to commit them. The caller must have checked `isLeading` and
+    /// `PendingAppends.hasRoom`.
     public void whenSafe(AppendListener waiter) {
         assert lane.isCurrent();
         assert open : "nothing is reported while not the leader";
@@ -135,8 +137,7 @@ public final class Appender {
         }
     }
 
-    /// A listener that gets `SAFE` only once every live member serves the record, so that it is visible on all
-    /// of them.
+    /// Wraps `waiter` so that it receives `SAFE` only once the record is visible on every live member.
     public AppendListener untilServed(AppendListener waiter) {
         return outcome -> {
             if (outcome == AppendOutcome.SAFE)
@@ -145,7 +146,7 @@ public final class Appender {
         };
     }
 
-    /// This node leads in `term`, and has read the tail of the log.
+    /// Starts accepting appends in `newTerm`. Called once the new leader has read the tail of the log.
     public void open(long newTerm) {
         assert !open : "already open in term " + term;
         term = newTerm;
@@ -155,7 +156,7 @@ public final class Appender {
         fenced = false;
     }
 
-    /// The leadership has ended: the outcome of pending records is unknown.
+    /// Stops accepting appends when leadership ends, and completes all pending appends with `UNKNOWN`.
     public void close() {
         open = false;
         waiting.broadcast(AppendOutcome.UNKNOWN);
@@ -167,17 +168,17 @@ public final class Appender {
         waiting.safe(safeEnd, deadline -> safeTimes.add(now - (deadline - timeoutNanos), now));
     }
 
-    /// How long what was appended took to become safe.
+    /// Returns the statistics of the time from append to commit.
     public AppendLatency safeTimes() {
         return safeTimes;
     }
 
-    /// How long the oldest pending record has been waiting.
+    /// Returns how long the oldest pending record has been waiting, or 0 if there is none.
     public long longestWaitNanos() {
         return waiting.count() == 0 ? 0 : clock.nanos() - (waiting.firstDeadlineNanos() - timeoutNanos);
     }
 
-    /// True while the oldest pending record is overdue, which can last only in `raft`.
+    /// Returns whether the oldest pending record is overdue. This can persist only in `raft` mode.
     public boolean isStalled() {
         return longestWaitNanos() > timeoutNanos;
     }
@@ -186,7 +187,7 @@ public final class Appender {
         if (acknowledgement == Acknowledgement.STORED_ONLY) waiting.broadcast(AppendOutcome.NO_REPLICA);
     }
 
-    /// Reported at the end of the pass, after the write that replication deferred.
+    /// Reports `NO_REPLICA` at the end of the lane's pass, after the write that replication deferred.
     private void reportStoredOnlyLater() {
         if (!storedOnlyReported) return;
         storedOnlyReported = false;
@@ -197,8 +198,9 @@ public final class Appender {
         });
     }
 
-    /// No timeout in `raft`, where every record is decided: it becomes safe, or this node loses leadership. Until
-    /// then the outcome is uncertain, and a client that waits long enough receives the real one.
+    /// Schedules the timeout of the oldest pending record. There is no timeout in `raft` mode, where every record
+    /// is eventually committed or this node loses leadership. Until then the outcome is uncertain, and a client
+    /// that waits long enough receives the actual one.
     private void setAlarm() {
         if (mode == ReplicationMode.RAFT || alarm != null || waiting.count() == 0) return;
         alarm = lane.at(waiting.firstDeadlineNanos(), this::expire);

@@ -12,14 +12,14 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Queue of appended records that wait to become safe, in log order: a ring buffer that grows to its limit.
+/// Queue of appended records that wait to be committed, in log order: a ring buffer that grows to its limit.
 ///
-/// Owned by the shard's lane. Invariant: ends and deadlines never decrease from head to tail. Takes three
-/// array cells per record.
+/// Owned by the shard's lane. Invariant: ends and deadlines never decrease from head to tail. A record takes one slot
+/// in each of the parallel arrays.
 public final class PendingAppends {
     private static final Tunable FIRST_CAPACITY = new Tunable("PendingAppends.FIRST_CAPACITY", 1024, 1);
 
-    /// Records beyond the limits, see `hasReserve`.
+    /// The number of extra records that `hasReserve` allows beyond the limit.
     static final int RESERVE_COUNT = 4096;
 
     private static final long MAX_OVERDUE_NANOS = 30_000_000_000L;
@@ -43,7 +43,8 @@ public final class PendingAppends {
                 context.tuning());
     }
 
-    /// `isBackedUp` takes the deadline of the oldest record.
+    /// Creates the queue. `isBackedUp` tests the oldest record's deadline to decide whether new records are
+    /// rejected.
     PendingAppends(int maxCount, long maxBytes, LongPredicate isBackedUp, Tuning tuning) {
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
@@ -55,7 +56,7 @@ public final class PendingAppends {
         waiters = new AppendListener[capacity];
     }
 
-    /// False if another record of this size would exceed a limit. A single one always fits.
+    /// Returns whether another record of this size is within the limits. An empty queue always accepts one.
     public boolean hasRoom(int size) {
         return count < maxCount && (count == 0 || bytes + size <= maxBytes) && !isBackedUp();
     }
@@ -69,13 +70,15 @@ public final class PendingAppends {
         return count > 0 && isBackedUp.test(deadlines[head]);
     }
 
-    /// In `raft` no record expires, so the leader keeps requests that their senders have given up and replaced with new
-    /// ones. The time limit bounds what they keep alive outside the budget, such as cancelled gRPC calls.
+    /// Returns whether the oldest record is too far overdue to accept more. In `raft` mode records never expire, so
+    /// the leader retains requests that their senders have abandoned and resent. The time limit bounds the memory
+    /// that these hold outside the budget, such as cancelled gRPC calls.
     private static boolean isTooLate(long overdueNanos, MemoryBudget memory) {
         return overdueNanos >= MAX_OVERDUE_NANOS || (overdueNanos >= 0 && !memory.hasRoom(MemoryShare.REQUESTS, 0));
     }
 
-    /// `end` is the end of the record. The broker's own state changes may exceed the limit.
+    /// Adds the record that ends at `end`. Does not check the limits, which the broker's own state changes may
+    /// exceed.
     void add(long end, long deadlineNanos, int size, AppendListener waiter) {
         assert count == 0 || ends[slot(count - 1)] <= end : "end " + end + " before " + ends[slot(count - 1)];
         if (count == ends.length) grow();
@@ -88,7 +91,7 @@ public final class PendingAppends {
         bytes += size;
     }
 
-    /// Reports all records that end at or below `safeEnd`.
+    /// Completes all records that end at or below `safeEnd` with `SAFE`.
     void safe(long safeEnd, LongConsumer deadlinesMet) {
         while (count > 0 && ends[head] <= safeEnd) {
             if (sizes[head] > 0) deadlinesMet.accept(deadlines[head]);
@@ -96,7 +99,8 @@ public final class PendingAppends {
         }
     }
 
-    /// Reports all records whose time is over.
+    /// Completes all records whose deadline has passed, with the outcome that `outcomeOf` returns for their end
+    /// position.
     void expire(long nowNanos, LongFunction<AppendOutcome> outcomeOf) {
         while (count > 0 && deadlines[head] - nowNanos <= 0) {
             var outcome = outcomeOf.apply(ends[head]);
@@ -104,12 +108,12 @@ public final class PendingAppends {
         }
     }
 
-    /// Reports all records.
+    /// Completes all pending records with `outcome`.
     void broadcast(AppendOutcome outcome) {
         while (count > 0) remove().reported(outcome);
     }
 
-    /// The first deadline. There must be a record.
+    /// Returns the deadline of the oldest record. The queue must not be empty.
     long firstDeadlineNanos() {
         assert count > 0 : "nobody waits";
         return deadlines[head];

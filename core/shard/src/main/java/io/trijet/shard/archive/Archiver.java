@@ -37,18 +37,18 @@ import org.slf4j.LoggerFactory;
 /// archive.
 ///
 /// Owned by the shard's lane. The leader logs an object's name as released, uploads a file to that object, and then
-/// logs that the archive has the file. Only once that is safe do replicas delete their local files (`KeptArchive`),
-/// each after it has seen the object. So after any failure the log names every object that the shard has stored, and
-/// `ObjectDeleter` deletes those that belong to no file.
+/// logs that the archive has the file. Only once that is committed do replicas delete their local files
+/// (`KeptArchive`), each after it has seen the object. So after any failure the log names every object that the shard
+/// has stored, and `ObjectDeleter` deletes those that belong to no file.
 ///
 /// Below feature level 4 nothing can be released: files are stored, and none is dropped or deleted.
 public final class Archiver {
     private static final Logger logger = LoggerFactory.getLogger(Archiver.class);
 
     private static final long REST_NANOS = Duration.ofSeconds(10).toNanos();
-    /// Files of one broker name: 25 TiB, if they are full.
+    /// The maximum number of archived files per shard: 25 TiB, if all are full.
     private static final int MAX_FILES = 100_000;
-    /// Parts of a shard that messages are archived of. `hasCaughtUp`: its state is that of now.
+    /// The shard components that the archiver uses. `hasCaughtUp` reports whether the shard's state is up to date.
     public record Sources(
             KeptArchive archive,
             Log log,
@@ -68,24 +68,24 @@ public final class Archiver {
     private final ObjectNames names;
     private final ObjectDeleter deleter;
 
-    /// The object for the next file; empty if none is chosen.
+    /// The object name reserved for the next upload; empty if none is chosen.
     private Optional<Reservation> reservation = Optional.empty();
 
-    /// A file is being stored, or the log does not have it yet.
+    /// True while an upload is in flight, or its log record is pending.
     private boolean isStoring;
 
-    /// How many files the archive had when all were last looked at, up to which position, and when that was.
+    /// The archive's file count and end position at the last full check, and the time of that check.
     private int seenCount;
 
     private long seenEnd;
     private long seenNanos;
     private boolean isFullReported;
-    /// The last attempt to store a file has failed, and was logged.
+    /// True if the last upload failed and the failure has been logged.
     private boolean hasFailed;
 
     private long restUntilNanos;
 
-    /// The object in which the leadership that began at `leadsFrom` stores this file, in as many attempts as it takes.
+    /// The object name for all attempts to upload one file, during the leadership that started at `leadsFrom`.
     private record Reservation(String object, long leadsFrom, long from, long to, int checksum) {
         boolean isFor(KeptArchive.Upload upload, long currentLeadsFrom) {
             return leadsFrom == currentLeadsFrom
@@ -105,7 +105,8 @@ public final class Archiver {
         deleter = new ObjectDeleter(context, sources.machine, names, this::graceMillis);
     }
 
-    /// The longest of any node. A node that was away may not know yet that it was made longer.
+    /// Returns the longest grace period of any node. It is unlimited until the settings are known to be current,
+    /// because a node that was down may have missed an increase.
     private long graceMillis() {
         return sources.knowsSettings.getAsBoolean()
                 ? sources.retention.agreement().largest(ComparedSetting.ARCHIVE_GRACE)
@@ -135,7 +136,7 @@ public final class Archiver {
         return sources.level.current() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// True now and then, and after each change.
+    /// Returns whether a full check is due: once per retention interval, and after each change of the archive.
     private boolean isDue(int count, long end) {
         long now = context.clock().nanos();
         boolean isSame = count == seenCount && end == seenEnd;
@@ -146,7 +147,7 @@ public final class Archiver {
         return true;
     }
 
-    /// Where the last file ends; 0 if there is none.
+    /// Returns the end position of the last archived file, or 0 if there is none.
     private static long end(SortedMap<Long, ArchivedFile> archived) {
         return archived.isEmpty() ? 0 : archived.lastKey();
     }
@@ -164,14 +165,15 @@ public final class Archiver {
             else if (isReserved(next.get())) store(archive, next.get());
             else next.get().content().close();
         } catch (CorruptRecordException e) {
-            // It comes anew from another member.
+            // Retry later: the corrupt file will be fetched again from another member.
             rest();
         } catch (IOException e) {
             throw new UncheckedIOException("kept messages of " + context.name(), e);
         }
     }
 
-    /// True once it is safe that the log names the object for this file. Reserves one if there is none.
+    /// Returns true once the reservation of an object name for this file is committed. Reserves a name if there is
+    /// none.
     private boolean isReserved(KeptArchive.Upload upload) {
         long leadsFrom = sources.appender.leadsFrom();
         var known = reservation.filter(reserved -> reserved.isFor(upload, leadsFrom));
@@ -184,12 +186,13 @@ public final class Archiver {
             return false;
         }
         var object = known.get().object();
-        // The level has risen since it was chosen.
+        // The name was chosen before the feature level was raised, so it was never logged.
         if (!sources.machine.state().releasedObjects().containsKey(object)) reservation = Optional.empty();
         return sources.machine.safeState().releasedObjects().containsKey(object);
     }
 
-    /// All replicas keep the list in memory, and send it in snapshots.
+    /// Returns whether the archive accepts no more files. The file list is bounded because all replicas keep it in
+    /// memory and send it in snapshots.
     private boolean isFull(int files) {
         boolean isFull = files >= MAX_FILES || sources.machine.admission().freeBytes() <= 0;
         if (isFull && !isFullReported)
@@ -202,7 +205,8 @@ public final class Archiver {
         return isFull;
     }
 
-    /// The log's order is that of time.
+    /// Returns the newest store time in a record. The log is in time order, so a file's last record has its newest
+    /// message.
     private long newestMillis(long record) throws IOException {
         long newest = 0;
         try (var view = sources.log.glance(record, 1)) {
@@ -263,7 +267,7 @@ public final class Archiver {
         var covered = sources.machine.state().archived().tailMap(file.from() + 1).values().stream()
                 .filter(file::covers);
         release(covered.toList());
-        // Posted, because the state becomes safe only after the listeners of its records have been notified.
+        // Posted, because the committed state advances only after the listeners of its records have been notified.
         boolean isProposed = sources.machine.propose(
                 new StateChange.FileArchived(file),
                 _ -> context.lane().post(() -> {
@@ -291,7 +295,8 @@ public final class Archiver {
 
     // ---- dropping
 
-    /// The objects are released first: whatever becomes safe, none is left that the log does not name.
+    /// Drops the archived files whose messages have all expired. Their objects are released first, so the log still
+    /// names every object even if only the first record commits.
     private void dropUnserved() {
         var archived = sources.machine.state().archived();
         var files = sources.archive.unserved(sources.queues.topicStarts()).stream()

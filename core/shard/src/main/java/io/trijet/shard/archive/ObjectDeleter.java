@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class ObjectDeleter {
     private static final Logger logger = LoggerFactory.getLogger(ObjectDeleter.class);
 
-    /// Objects in one round of deletions, and in one record.
+    /// The maximum number of objects in one round of deletions, and in one record.
     static final Tunable MAX_OBJECTS = new Tunable("ObjectDeleter.MAX_OBJECTS", 100, 1);
 
     private final ShardContext context;
@@ -33,7 +33,7 @@ final class ObjectDeleter {
     private final ObjectNames names;
     private final LongSupplier graceMillis;
 
-    /// Deletions of the current round that have no answer yet.
+    /// The number of delete requests in flight in the current round.
     private int unanswered;
 
     ObjectDeleter(ShardContext context, StateMachine machine, ObjectNames names, LongSupplier graceMillis) {
@@ -43,12 +43,12 @@ final class ObjectDeleter {
         this.graceMillis = graceMillis;
     }
 
-    /// Logs that these objects may go after the grace period.
+    /// Logs that these objects may be deleted after the grace period.
     void release(List<String> objects, AppendListener whenKnown) {
         machine.propose(new StateChange.ObjectsReleased(context.clock().wallMillis(), objects), whenKnown);
     }
 
-    /// Begins a round of deletions. `reserved` is the object that this leader may still store a file in.
+    /// Starts a round of deletions. Spares `reserved`, the object to which this leader may still upload a file.
     void deleteDue(ObjectStorage archive, Optional<String> reserved) {
         if (unanswered > 0) return;
         var done = new ArrayList<String>();
@@ -65,7 +65,8 @@ final class ObjectDeleter {
         if (unanswered == 0) forget(done);
     }
 
-    /// The safe state has what is dropped and may still come back, the latest one what is logged and not safe yet.
+    /// Returns the released objects that can be deleted now. Checks both the committed and the latest state,
+    /// because an uncommitted drop may be rolled back and an uncommitted archival may still commit.
     private List<String> due(Optional<String> reserved) {
         var safe = machine.safeState();
         var latest = machine.state();
@@ -96,7 +97,7 @@ final class ObjectDeleter {
                 if (--unanswered == 0) forget(done);
             }
 
-            // It stays released, and is in a later round.
+            // Leaves the object marked as released, so that a later round retries the deletion.
             @Override
             public void failed(IOException why) {
                 logger.warn(
@@ -106,7 +107,8 @@ final class ObjectDeleter {
         });
     }
 
-    /// If this member no longer leads, the next leader deletes them again.
+    /// Removes deleted objects from the replicated state. If this member is no longer the leader, the next leader
+    /// repeats the deletions.
     private void forget(List<String> objects) {
         if (!objects.isEmpty()) machine.propose(new StateChange.ObjectsForgotten(objects), AppendListener.NOBODY);
     }

@@ -17,9 +17,10 @@ record ObjectNames(String prefix) {
         return prefix + String.format(Locale.ROOT, "%020d-%020d-%016x", from, to, randomness.nextLong());
     }
 
-    /// For a name that the shard's log has: false if the log was restored with it from another cluster's backup.
+    /// Returns false if a name from the shard's log came from another cluster's restored backup.
     ///
-    /// The prefix alone proves nothing, because clusters with equal configurations have equal ids.
+    /// Valid only for logged names: the prefix alone does not prove ownership, because clusters with equal
+    /// configurations have equal ids.
     boolean isOwn(String loggedName) {
         return loggedName.startsWith(prefix);
     }

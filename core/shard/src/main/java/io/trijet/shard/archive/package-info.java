@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Decides which kept messages are in the archive only. Start with `Archiver`; `storage.kept.KeptArchive` reads them.
+/// Moves kept messages from local disks to the archive. Start with `Archiver`; `storage.kept.KeptArchive` reads them.
 @NullMarked
 package io.trijet.shard.archive;
 

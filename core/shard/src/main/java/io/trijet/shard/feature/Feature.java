@@ -8,26 +8,28 @@ import io.trijet.shard.view.NodeView;
 /// A component of one shard's broker: its request handlers and its reactions to changes of the shard. Owned by the
 /// shard's lane.
 public interface Feature {
-    /// Registers its request handlers, if it has any. Called once, before the shard starts.
+    /// Registers the feature's request handlers, if any. Called once, before the shard starts.
     default void install(RequestHandlers handlers) {}
 
-    /// The shard begins, on its lane.
+    /// Called on the shard's lane when the shard starts.
     default void start() {}
 
-    /// Leadership began (the tail is scanned, requests may be served) or ended.
+    /// Called when this node loses leadership, or has gained it, scanned the log's tail and may serve requests.
     default void leadership(Leadership leadership) {}
 
-    /// The log was cut or restarted and the state was rebuilt: forget everything derived from it.
+    /// Called after the log was truncated or reset and the state rebuilt. The feature must discard everything
+    /// derived from the old state.
     default void rebuilt() {}
 
-    /// The node shuts down: respond now to requests that wait for messages. Closing their connection is not enough,
-    /// because a Java client ignores the end of a connection that it has left after `GO_AWAY`.
+    /// Called when the node starts to shut down. The feature must respond to its long polls now: closing their
+    /// connection is not enough, because a Java client ignores the closing of a connection that it has left after
+    /// `GO_AWAY`.
     default void draining() {}
 
-    /// Once a second, from the start on.
+    /// Called once a second after the shard has started.
     default void everySecond() {}
 
-    /// Adds its part to the node's view.
+    /// Adds the feature's status to the node's view.
     default void describe(NodeView.Builder view) {}
 
     /// Called on the first shard's features when a shard is added to the process.

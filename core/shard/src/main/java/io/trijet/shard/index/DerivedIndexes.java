@@ -11,7 +11,7 @@ import java.util.List;
 public final class DerivedIndexes implements AutoCloseable {
     private final List<Part> parts;
 
-    /// One index, and what feeds it.
+    /// An index and its feeder.
     public record Part(LogIndex index, IndexFeeder feeder) {}
 
     public DerivedIndexes(List<Part> parts) {
@@ -19,21 +19,21 @@ public final class DerivedIndexes implements AutoCloseable {
         this.parts = List.copyOf(parts);
     }
 
-    /// Everything below is in every index: messages are added from here on.
+    /// Returns the position below which every index is complete; indexing resumes there.
     public long position() {
         long lowest = Long.MAX_VALUE;
         for (var part : parts) lowest = Math.min(lowest, part.index.position());
         return lowest;
     }
 
-    /// Everything below is indexed and durable: the log above is still needed.
+    /// Returns the position below which every index is durable. The log above it is still needed.
     public long durablePosition() {
         long lowest = Long.MAX_VALUE;
         for (var part : parts) lowest = Math.min(lowest, part.index.durablePosition());
         return lowest;
     }
 
-    /// The log must be kept from here on for messages that an index refers to.
+    /// Returns the position from which the log must be retained because an index refers to its messages.
     public long oldestReferred() {
         long lowest = Long.MAX_VALUE;
         for (var part : parts) lowest = Math.min(lowest, part.index.oldestReferred());
@@ -47,47 +47,47 @@ public final class DerivedIndexes implements AutoCloseable {
         }
     }
 
-    /// The record at `record` deletes a topic.
+    /// Notifies all indexes that the record at `record` deletes a topic.
     public void topicDeleted(String topic, long record) throws IOException {
         for (var part : parts) part.feeder.topicDeleted(topic, record);
     }
 
-    /// The record at `record` says that the messages of this topic are served from `start` on.
+    /// Notifies all indexes that the record at `record` sets the topic's start position to `start`.
     public void topicBegins(String topic, long start, long record) throws IOException {
         for (var part : parts) part.feeder.topicBegins(topic, start, record);
     }
 
-    /// The record at `record` says that the log is needed from `start` on.
+    /// Notifies all indexes that the record at `record` sets the log start to `start`.
     public void logBegins(long start, long record) throws IOException {
         for (var part : parts) part.feeder.logBegins(start, record);
     }
 
-    /// All messages below `position` were added.
+    /// Notifies all indexes that every message below `position` has been added.
     public void fedTo(long position) throws IOException {
         for (var part : parts) part.index.fedTo(Math.max(position, part.index.position()));
     }
 
-    /// Writes a part of what is only in memory: the log is to become shorter.
+    /// Writes some of each index's in-memory entries to disk, so that more of the log can be deleted.
     public void writeOn() throws IOException {
         for (var part : parts) part.index.writeOn();
     }
 
-    /// See `LogIndex.trim`.
+    /// Makes each index free the memory that exceeds its part of the budget.
     public void trim() throws IOException {
         for (var part : parts) part.index.trim();
     }
 
-    /// Forgets every message whose record lies at or above `position`: the log was cut there.
+    /// Removes every message whose record lies at or above `position`, where the log was truncated.
     public void truncateAfter(long position) throws IOException {
         for (var part : parts) part.index.truncateAfter(position);
     }
 
-    /// Forgets messages whose record lies below `position`: the log no longer has them.
+    /// Removes the messages whose record lies below `position`, which the log has deleted.
     public void deleteBelow(long position) throws IOException {
         for (var part : parts) part.index.deleteBelow(position);
     }
 
-    /// Restarts all empty at `position`, with what a checkpoint has of the messages before it.
+    /// Resets all indexes to empty at `position`, initialized from the checkpoint's data about earlier messages.
     public void restart(long position, StateSnapshot checkpoint) throws IOException {
         for (var part : parts) part.feeder.restart(position, checkpoint);
     }

@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Rejects a producer's send if indexing it would take memory that no run can free, see `IndexMemory`.
+/// Rejects a producer's send if indexing it would take memory that writing an index run cannot free; see `IndexMemory`.
 ///
-/// Retries, dead letters and deliveries are not asked about: they finish work that was admitted. Owned by the shard's
-/// lane.
+/// Retries, dead letters and deliveries are not checked, because they finish work that was already admitted. Owned by
+/// the shard's lane.
 public record IndexAdmission(
         ConsumeQueues queues, IndexMemory indexes, MemoryBudget budget, LongSupplier smallestHeapBytes) {
-    /// A character and a space.
+    /// The minimum encoded size of a key: one character and a separator.
     private static final int MIN_KEY_BYTES = 2;
 
-    /// Null if the messages are admitted. `target` is the queue from which they will be consumed, also if they are
-    /// delayed or transactional.
+    /// Returns the error response, or null if the messages are admitted. `target` is the queue from which they will
+    /// be consumed, even if they are delayed or transactional.
     public @Nullable Response rejection(QueueKey target, List<MessageDraft> drafts, long payloadBytes) {
         long max = indexes.maxKeysPerRecord(smallestHeapBytes.getAsLong());
         if (payloadBytes > MIN_KEY_BYTES * max && MessageKeys.exceed(drafts, max))

@@ -4,20 +4,20 @@ package io.trijet.shard.index;
 import io.trijet.shard.state.StateSnapshot;
 import java.io.IOException;
 
-/// Adds the records of the safe part of the commit log to one index, in log order. Owned by the shard's lane.
+/// Adds the committed records of the log to one index, in log order. Owned by the shard's lane.
 public interface IndexFeeder {
     /// Adds one message, whose record lies at or above the index's position.
     void add(IndexedMessage message) throws IOException;
 
-    /// The record at `record` deletes a topic.
+    /// Called when the record at `record` deletes a topic.
     default void topicDeleted(String topic, long record) throws IOException {}
 
-    /// The record at `record` says that the messages of this topic are served from `start` on.
+    /// Called when the record at `record` sets the position from which the topic's messages are served to `start`.
     default void topicBegins(String topic, long start, long record) throws IOException {}
 
-    /// The record at `record` says that the log is needed from `start` on.
+    /// Called when the record at `record` sets the log start to `start`.
     default void logBegins(long start, long record) throws IOException {}
 
-    /// Restarts the index empty at `position`, with what a checkpoint has of the messages before it.
+    /// Resets the index to empty at `position`, initialized from the checkpoint's data about earlier messages.
     void restart(long position, StateSnapshot checkpoint) throws IOException;
 }

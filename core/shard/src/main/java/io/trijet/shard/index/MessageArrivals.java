@@ -16,13 +16,12 @@ public final class MessageArrivals implements QueueListener {
         listeners.add(listener);
     }
 
-    /// `listener` is notified only of deleted topics.
+    /// Registers a listener for topic deletions.
     public void onTopicDeleted(Consumer<String> listener) {
         deletionListeners.add(listener);
     }
 
-    /// `listener` is notified of queues whose archived messages were requested: some have been fetched, or cannot
-    /// be fetched now.
+    /// Registers a listener that is called when a fetch of a queue's archived messages completes or fails.
     public void onFetched(Consumer<QueueKey> listener) {
         fetchListeners.add(listener);
     }

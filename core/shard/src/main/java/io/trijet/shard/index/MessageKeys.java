@@ -21,12 +21,12 @@ public final class MessageKeys implements IndexFeeder {
         this.keys = keys;
     }
 
-    /// As the index has it.
+    /// Returns the index key for a message key in a topic.
     public static String indexed(String topic, String key) {
         return topic + '#' + key;
     }
 
-    /// The same keys, in the form that `KeyReader` reports.
+    /// Reports the index keys of all messages in a record's payload to `listener`.
     public static void read(MemorySegment payload, long position, KeyReader.Listener listener) {
         for (long at = 0; at < payload.byteSize(); at += MessageCodec.storedBytes(payload, at)) {
             var topic = MessageCodec.topic(payload, at);
@@ -43,7 +43,8 @@ public final class MessageKeys implements IndexFeeder {
         forEach(message.properties(), key -> add(key, message));
     }
 
-    /// True if these messages would have more than `max` entries in the index. Each has a unique key by now.
+    /// Returns whether the messages would add more than `max` index entries. Assumes that each already has a unique
+    /// key.
     static boolean exceed(List<MessageDraft> drafts, long max) {
         long[] count = {drafts.size()};
         Consumer<String> counter = _ -> count[0]++;

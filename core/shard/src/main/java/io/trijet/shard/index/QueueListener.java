@@ -6,10 +6,10 @@ import io.trijet.storage.index.QueueKey;
 /// Callback for new messages in queues, on the shard's lane.
 @FunctionalInterface
 public interface QueueListener {
-    /// A message became safe and is indexed: `queueOffset` is its own, `tagHash` that of its tag. Called once
-    /// for each, so it must be cheap; answers are gathered by `Lane.defer`.
+    /// Called when a message is committed and indexed. Runs once per message, so it must be cheap; batch any
+    /// responses with `Lane.defer`.
     void arrived(QueueKey queue, long queueOffset, int tagHash);
 
-    /// The topic is deleted; its queues have nothing to serve any more.
+    /// Called when a topic is deleted, after which its queues serve no messages.
     default void topicDeleted(String topic) {}
 }

@@ -24,30 +24,31 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the `TimerTally` equal to the timer index.
+/// Keeps the `TimerTally` consistent with the timer index.
 ///
 /// The tally is not stored. After a start or a truncation the pending messages are read from the log, in steps and in
-/// the index's order. Meanwhile a timer that begins or ends changes the tally only if the count has passed it. Owned by
-/// the shard's lane.
+/// the index's order. Meanwhile, adding or ending a timer changes the tally only if the scan has already passed that
+/// timer. Owned by the shard's lane.
 public final class TimerCounter {
     private static final Tunable STEP_ENTRIES = new Tunable("TimerCounter.STEP_ENTRIES", 256, 1);
-    /// With so many corrupt messages, the count waits for a repair.
+    /// The number of corrupt messages at which counting pauses until they are repaired.
     private static final Tunable MAX_CORRUPT = new Tunable("TimerCounter.MAX_CORRUPT", 1024, 1);
-    /// Ends a step early if messages are large, or not in the page cache.
+    /// The time limit of a step, which ends it early if messages are large or not in the page cache.
     private static final long STEP_NANOS = 500_000;
-    /// A client may name anything as the original topic. No topic has a longer name.
+    /// The maximum length of a topic name. Checked because a client can supply any text as a retry's original
+    /// topic.
     private static final int MAX_ORIGIN_LENGTH = 255;
 
     private static final int IPV6_EXTRA_BYTES = 12;
-    /// The most that a record's header and alignment, the timers' topic and the store host add to a message.
+    /// The maximum bytes that the record header, alignment, timer topic name and store host add to a message.
     private static final int OVERHEAD_BYTES =
             RecordLayout.HEADER_BYTES + RecordLayout.ALIGNMENT + Names.TIMER_TOPIC.length() + IPV6_EXTRA_BYTES;
 
-    /// Parts of the shard that are read.
+    /// The shard components that the counter reads.
     public record Sources(TimerIndex index, Log log, ConsumeQueues queues, MessageFinder finder) {}
 
-    /// What a timer adds to the tally. A waiting message, its copies and the delivered message yield the same, so a
-    /// delivery is counted without reading the log.
+    /// A timer's contribution to the tally. A pending message, its copies and the delivered message all yield the
+    /// same entry, so a delivery is counted without reading the log.
     private record Entry(TimerTally.Destination destination, long bytes) {
         static Entry of(IndexedMessage message) {
             return of(message.queue().topic(), message.sysFlag(), message.size(), message.properties());
@@ -68,9 +69,9 @@ public final class TimerCounter {
     private final ShardContext context;
     private final Sources sources;
     private final TimerTally tally;
-    /// Null once all timers are visited.
+    /// The scan position of the current count; null once all timers have been visited.
     private @Nullable TimerCursor cursor;
-    /// Timers that the cursor has passed, and that are counted once their messages are repaired.
+    /// The timers that the scan skipped because their messages are corrupt. They are counted after the repair.
     private final TreeSet<TimerKey> corrupt = new TreeSet<>();
 
     private boolean isStepDue;
@@ -90,7 +91,7 @@ public final class TimerCounter {
         return tally;
     }
 
-    /// Begins a count that is due, or continues one that waits for a repair.
+    /// Starts a pending count, or resumes one that waits for a repair.
     public void everySecond() {
         if (!corrupt.isEmpty() && sources.log.isOpen()) countRepaired();
         if (!isStepDue) step();
@@ -102,7 +103,8 @@ public final class TimerCounter {
         tally.add(entry.destination, entry.bytes);
     }
 
-    /// `ending` is the delivered message, a copy, or the marker of a recall, which says nothing about the message.
+    /// Removes a finished timer from the tally. `ending` is the delivered message, a copy, or a recall marker; a
+    /// marker has no details, so the original message is read.
     void done(TimerKey timer, IndexedMessage ending) {
         if (corrupt.remove(timer)) {
             if (cursor == null) complete();
@@ -118,7 +120,8 @@ public final class TimerCounter {
         return isForDeletedTopic(timer, entry) || tally.remove(entry.destination, entry.bytes);
     }
 
-    /// During a replay the index may be ahead of the record, with timers for a new topic of the same name.
+    /// Removes a deleted topic's timers from the tally. Recounts during a replay, where the index may be ahead of
+    /// the record and hold timers for a new topic of the same name.
     void topicDeleted(String topic, long record) {
         if (record < sources.index.position() || !tally.removeAll(topic)) recount();
     }
@@ -162,7 +165,7 @@ public final class TimerCounter {
         if (cursor == null) complete();
     }
 
-    /// False if too many messages are corrupt.
+    /// Counts the next batch of timers. Returns false if too many messages are corrupt.
     private boolean countSome(TimerCursor from) {
         long began = context.clock().nanos();
         try {
@@ -178,7 +181,7 @@ public final class TimerCounter {
         }
     }
 
-    /// False if the message is corrupt.
+    /// Adds one timer to the tally. Returns false if its message is corrupt.
     private boolean count(TimerKey timer) {
         if (!isInLog(timer)) return true;
         var found = read(timer);

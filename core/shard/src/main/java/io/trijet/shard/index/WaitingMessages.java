@@ -16,20 +16,20 @@ import org.jspecify.annotations.Nullable;
 /// Feeds the timer index with the pending delayed messages.
 public final class WaitingMessages implements IndexFeeder {
     private final TimerIndex timers;
-    /// Null in a command that works on files.
+    /// The counter to notify of changes; null in offline commands.
     private @Nullable TimerCounter counter;
 
     public WaitingMessages(TimerIndex timers) {
         this.timers = timers;
     }
 
-    /// From now on the counter is notified of every change.
+    /// Sets the counter that is notified of every later change.
     public void countIn(TimerCounter shardCounter) {
         counter = shardCounter;
     }
 
-    /// Opens what is on the disk. Where nothing is (the log was written by an older version, or the index is
-    /// lost) it begins with the first message that the queues have of those that wait.
+    /// Opens the timer index. If none exists, because an older version wrote the log or the index was lost,
+    /// indexing starts at the oldest delayed message in the consume queues.
     public static TimerIndex open(
             StorageContext context,
             IndexConfig config,

@@ -28,10 +28,11 @@ public final class ShardLeadership {
 
     private final ArrayDeque<PendingCheck> queries = new ArrayDeque<>();
 
-    /// It was asked in `term`, when the log was safe up to `position`.
+    /// A `whenCertain` call that waits for the indexes to reach `position`, the safe end when leadership in `term`
+    /// was confirmed.
     private record PendingCheck(long term, long position, Runnable then, Runnable otherwise) {}
 
-    /// `indexedEnd` is where every index of the log has come to.
+    /// Creates the instance. `indexedEnd` supplies the position that every index has reached.
     public ShardLeadership(
             ShardContext context, Appender appender, Replication replication, Log log, LongSupplier indexedEnd) {
         this.appender = appender;
@@ -42,26 +43,27 @@ public final class ShardLeadership {
         this.shard = context.name();
     }
 
-    /// True while changes and messages are taken here.
+    /// Returns whether this node is the leader and accepts writes.
     public boolean isHere() {
         return appender.isOpen();
     }
 
-    /// Whether the first record of the newest term is safe and every index has reached it. Before that, a leader
-    /// may not know how far its predecessor's log, or its own before a restart, was safe and already visible to
+    /// Returns whether the first record of the latest term is committed and indexed. Until then, a leader may not
+    /// know how much of its predecessor's log, or of its own before a restart, was committed and visible to
     /// clients.
     public boolean isTermSafe() {
         var terms = log.terms();
         return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
     }
 
-    /// Whether every index has reached this position of the log.
+    /// Returns whether every index has reached this log position.
     public boolean hasIndexed(long position) {
         return indexedEnd.getAsLong() >= position;
     }
 
-    /// Runs `then` once the indexes have all that was acknowledged before this call, here or by another leader. A send
-    /// is acknowledged before it is indexed. Runs `otherwise` if this node does not lead until then.
+    /// Runs `then` once the indexes contain every record that any leader acknowledged before this call; sends are
+    /// acknowledged before they are indexed. Runs `otherwise` if this node is not the leader or loses leadership
+    /// first.
     public void whenCertain(Runnable then, Runnable otherwise) {
         replication.confirmLead(
                 () -> {
@@ -71,7 +73,8 @@ public final class ShardLeadership {
                 otherwise);
     }
 
-    /// The indexes have come further, or the leadership has changed.
+    /// Completes the pending `whenCertain` calls that can now be decided. Called when the indexes advance or
+    /// leadership changes.
     public void completeChecks() {
         for (var first = queries.peek(); first != null; first = queries.peek()) {
             boolean leads = replication.leadership() instanceof Leadership.Leading(long term) && term == first.term;
@@ -81,12 +84,13 @@ public final class ShardLeadership {
         }
     }
 
-    /// True after a forced recovery until a second zone votes again: `ack-zones = 2` does not hold for this shard.
+    /// Returns whether `ack-zones = 2` is suspended for this shard, which lasts from a forced recovery until a
+    /// second zone votes again.
     public boolean waivesZones() {
         return replication.recovery().waivesZones();
     }
 
-    /// Who leads as far as this member knows.
+    /// Returns the current leader, if this member knows one.
     public Optional<NodeId> leader() {
         return switch (replication.leadership()) {
             case Leadership.Leading _ -> Optional.of(config.self());
@@ -94,7 +98,7 @@ public final class ShardLeadership {
         };
     }
 
-    /// The last term that this member knows.
+    /// Returns the latest term that this member knows.
     public long term() {
         return switch (replication.leadership()) {
             case Leadership.Leading leading -> leading.term();
@@ -102,7 +106,7 @@ public final class ShardLeadership {
         };
     }
 
-    /// Why nothing can be written here.
+    /// Returns the error message for a write to a non-leader, naming the leader if it is known.
     public String rejection() {
         var leader = leader();
         if (leader.isEmpty()) {
@@ -115,7 +119,7 @@ public final class ShardLeadership {
                 + config.member(leader.get()).broker();
     }
 
-    /// The response to a request that only the leader can serve.
+    /// Returns the error response to a request that only the leader can serve.
     public Response notLeader() {
         return Response.reject(ResponseCode.SERVICE_NOT_AVAILABLE, rejection());
     }

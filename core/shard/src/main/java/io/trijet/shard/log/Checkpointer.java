@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the shard's lane. A checkpoint holds the state and the queues as of the safe end. Both are immutable, so it
 /// is written in small steps, whatever its size, while the shard continues. A large one is never on the heap.
 public final class Checkpointer {
-    /// Written before the lane looks at what else there is: well under a millisecond.
+    /// The number of elements written before yielding the lane, which takes well under a millisecond.
     private static final Tunable STEP_ELEMENTS = new Tunable("Checkpointer.STEP_ELEMENTS", 500, 1);
 
-    /// What is encoded before it moves to the spool.
+    /// The number of bytes buffered before they are moved to the spool.
     private static final Tunable PIECE_BYTES = new Tunable("Checkpointer.PIECE_BYTES", 256 << 10, 1);
 
     private static final Tunable FIRST_BYTES = new Tunable("Checkpointer.FIRST_BYTES", 1024, 1);
@@ -35,12 +35,12 @@ public final class Checkpointer {
     private long lastPosition;
     private long lastNanos;
 
-    /// The one that is being written; null between two.
+    /// The writer of the checkpoint in progress; null if there is none.
     private @Nullable SnapshotWriter writing;
 
     private boolean isPaused;
 
-    /// Parts of a shard that a checkpoint is made from.
+    /// The shard components from which a checkpoint is taken.
     public record Sources(
             Checkpoints checkpoints,
             ConsumeQueues queues,
@@ -56,30 +56,30 @@ public final class Checkpointer {
         this.lastNanos = context.clock().nanos();
     }
 
-    /// Called every now and then: takes one if it is time.
+    /// Starts a checkpoint if one is due. Called periodically.
     public void tick() {
         if (writing != null || isPaused || !sources.indexer.isCaughtUp()) return;
-        // Two checkpoints are kept, and a power failure voids those beyond the fsynced log.
+        // Only two checkpoints are kept, and a power failure invalidates any beyond the fsynced log.
         if (lastPosition > sources.housekeeping.persistedEnd()) return;
         long position = sources.indexer.position();
-        // After a start the state may be that of a later position than the queues.
+        // After startup, the state may be ahead of the queues.
         if (sources.machine.safeStateEnd() > position) return;
         long bytes = position - lastPosition;
         boolean isOld =
                 context.clock().nanos() - lastNanos >= context.config().limits().get(Limit.CHECKPOINT_INTERVAL);
-        // The log is kept from the older of two checkpoints on. When nothing more is written, a second one at the
-        // same position takes its place.
+        // The log is retained from the older of the two checkpoints. On an idle log, a second checkpoint at the
+        // same position replaces the older one.
         boolean holdsTheLog = sources.checkpoints.durablePosition() < position;
         if (bytes >= context.config().limits().get(Limit.CHECKPOINT_LOG_BYTES) || (isOld && (bytes > 0 || holdsTheLog)))
             begin(position);
     }
 
-    /// There is no state until it is replaced: an empty one must not be taken for what the log says.
+    /// Suspends checkpoints while the state is being replaced, so that the temporary empty state is never saved.
     public void pause() {
         isPaused = true;
     }
 
-    /// The state was replaced: what was captured of the old one is void.
+    /// Discards any checkpoint in progress and resumes checkpointing. Called after the state was replaced.
     public void forget() {
         writing = null;
         isPaused = false;
@@ -107,7 +107,7 @@ public final class Checkpointer {
         }
     }
 
-    /// False once the checkpoint is saved or put off.
+    /// Writes the next part of the checkpoint. Returns false once it is saved or postponed.
     private boolean step(SnapshotWriter writer, Spool spool, long position) throws IOException {
         boolean isWhole = false;
         for (int i = 0; i < context.tuned(STEP_ELEMENTS) && !isWhole && writer.bufferedBytes() < pieceBytes; i++)

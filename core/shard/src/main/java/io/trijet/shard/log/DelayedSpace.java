@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 /// neither toward `retention-size` nor toward early deletion, and never cause other messages to be deleted. Owned by
 /// the shard's lane.
 public final class DelayedSpace {
-    /// Pending messages are not copied to free less than this fraction of their size, unless that is a whole segment.
+    /// The divisor for the smallest worthwhile gain: pending messages are copied only to free at least 1/16 of
+    /// their size, or a whole segment.
     private static final int WORTHWHILE_FRACTION = 16;
-    /// Copies may take this fraction of the free space before their originals are deleted.
+    /// The divisor that limits copied messages to 1/4 of the free space until their originals are deleted.
     private static final int COPIES_FRACTION = 4;
 
     private final ShardContext context;
@@ -48,7 +49,7 @@ public final class DelayedSpace {
         this.tally = tally;
     }
 
-    /// Why a producer's delayed message is rejected now; empty if it is not.
+    /// Returns the reason to reject a producer's delayed message, or empty if there is space for it.
     public Optional<String> rejection() {
         long max = context.config().limits().get(Limit.MAX_DELAYED_BYTES);
         long bytes = tally.counted().bytes();
@@ -57,13 +58,15 @@ public final class DelayedSpace {
                 + "; raise it, or wait until some are delivered");
     }
 
-    /// See `ClusterDisks.mayDeliverOnFullDisk`.
+    /// Returns whether due messages may be delivered although sends are rejected; see
+    /// `ClusterDisks.mayDeliverOnFullDisk`.
     public boolean mayDeliverOnFullDisk() {
         return cluster.disks().mayDeliverOnFullDisk();
     }
 
-    /// Up to which position pending messages are copied when the log is to begin at `start`. Copying ahead saves scans
-    /// of the index, but leaves originals behind that count as other data. So it is done only far from any limit.
+    /// Returns the position below which pending messages are copied before the log start moves to `start`. Copying
+    /// beyond `start` saves index scans, but leaves originals that count as other data, so it is done only far from
+    /// any limit.
     public long copyBelow(long start) {
         var limits = cluster.limits();
         if (limits.maxBytes() < diskBytes) return start;
@@ -79,8 +82,9 @@ public final class DelayedSpace {
         cluster.disks().measuredDelayed(context.number(), tally.counted().bytes() / total, maxBytes() / total);
     }
 
-    /// The most that pending messages take in the log; all of it while they are being counted. A message that does not
-    /// fit into a segment leaves padding there, which is shorter than itself. A corrupt message may have any size.
+    /// Returns an upper bound on the log bytes of pending messages; the whole log's size while they are being
+    /// counted. Allows for segment padding, which is shorter than the message that did not fit, and for corrupt
+    /// messages of any size.
     long maxBytes() {
         var uncounted = tally.uncounted();
         if (uncounted.isEmpty()) return logBytes();
@@ -91,16 +95,16 @@ public final class DelayedSpace {
         return bytes + bytes / Math.max(largest, segmentBytes() - largest) * largest + corruptBytes;
     }
 
-    /// The limits for the whole log that apply `limits` to the other messages. Records that are not indexed yet may be
-    /// pending messages too.
+    /// Returns `limits` with the size limit raised by the pending messages, so that it applies only to other
+    /// messages. Records that are not indexed yet are assumed to be pending messages.
     Retention.Limits widen(Retention.Limits limits) {
         long extra = maxBytes() + Math.max(0, log.end() - index.position());
         long max = Math.min(limits.maxBytes(), Long.MAX_VALUE - extra) + extra;
         return new Retention.Limits(limits.keep(), max, limits.earlyPercent(), limits.rejectPercent());
     }
 
-    /// How far the log may be deleted in one step. A log of little but pending messages stays as it is, however old,
-    /// and the copies of one step must fit on the disk.
+    /// Returns the position below which the log may be deleted in one step, such that the copied messages fit on
+    /// the disk. A log that consists almost entirely of pending messages is not deleted, whatever its age.
     long deletableBelow() {
         long bytes = maxBytes();
         boolean isFutile = logBytes() - bytes < Math.min(segmentBytes(), bytes / WORTHWHILE_FRACTION);
@@ -114,8 +118,9 @@ public final class DelayedSpace {
                 log.startPosition() + roomBytes, log.segments().getFirst().end());
     }
 
-    /// How far the log may be deleted, whatever its age, to reclaim the records of delivered timers. That is done only
-    /// while pending messages make the disk tight, and never deletes a message of another topic.
+    /// Returns the position below which the log may be deleted, whatever its age, to reclaim the records of
+    /// delivered timers. Applies only while pending messages cause disk pressure, and never deletes a message of
+    /// another topic.
     long spentBelow(long needed, boolean isDiskFull) {
         long start = log.startPosition();
         var pending = tally.counted();

@@ -34,8 +34,8 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     private final Supplier<? extends Catalog> catalog;
     private final InheritedRetention inherited;
 
-    /// Messages in records `[from, to)` are counted, unless their topic's own time is above `logMillis`. With
-    /// `keepsHeirs`, an inherited retention covers all of the log.
+    /// A request to count the messages in the records `[from, to)`, except in topics whose own retention exceeds
+    /// `logMillis`. `keepsHeirs` is true if `InheritedRetention` covers the whole log.
     private record Query(long from, long to, long logMillis, boolean keepsHeirs, QueryCaller<Long> answer) {}
 
     public DeletionCount(
@@ -81,7 +81,8 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
         return Retention.deleteBelow(delayed.widen(limits), log.segments(), false, Long.MAX_VALUE);
     }
 
-    /// Without an answer the caller reports that the number is unknown.
+    /// Counts the next few queues. If the log is closed or unreadable, no result is delivered, and the caller
+    /// reports the number as unknown.
     private void step(Query query, Iterator<QueueKey> left, long before) {
         if (!log.isOpen()) return;
         try {
@@ -105,7 +106,7 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
         return Math.max(0, end - offsetAt(queue, query.from));
     }
 
-    /// The first offset that is served from the log and lies at or above `position`.
+    /// Returns the first queue offset that is served from the log and whose record lies at or above `position`.
     private long offsetAt(QueueKey queue, long position) throws IOException {
         long low = Math.max(queues.minOffset(queue), queues.firstInLog(queue));
         long high = queues.maxOffset(queue);

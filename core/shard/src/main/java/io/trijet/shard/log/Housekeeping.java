@@ -36,17 +36,18 @@ import org.slf4j.LoggerFactory;
 /// Periodic maintenance of a shard: monitors disk space and deletes the parts of the log that are no longer needed.
 ///
 /// Owned by the shard's lane. The leader logs `start = P`, based on the limits and the disks of the whole cluster
-/// (`ClusterRetention`). Every member deletes below P once that record is safe and fsynced, as far as its own indexes
-/// and checkpoints allow.
+/// (`ClusterRetention`). Every member deletes below P once that record is committed and fsynced, as far as its own
+/// indexes and checkpoints allow.
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
     private static final long LEFT_BY_MESSAGES_BYTES = 1 << 16;
-    /// An index is written piece by piece as messages come. In an idle log only this writes it.
+    /// The number of index write steps per second while retention waits for the indexes. Arriving messages normally
+    /// drive these writes, so an idle log depends on this.
     private static final int INDEX_PIECES_PER_SECOND = 32;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
-    /// Parts of a shard that housekeeping maintains or asks.
+    /// The shard components that housekeeping maintains or queries.
     public record Sources(
             CommitLog log,
             DerivedIndexes indexes,
@@ -72,19 +73,21 @@ public final class Housekeeping {
     private double diskUsed;
     private long diskBytes;
     private long diskFreeBytes;
-    /// What deleting the log would free; estimated only while the disk is tight.
+    /// The bytes that deleting the log would free; estimated only while disk space is low.
     private long reclaimableBytes;
     private long retainedNanos;
     private boolean hasRetained;
-    /// Since this node began to lead at `leadsFrom`: what it logged before may have been cut.
+    /// The last log start appended since this node became the leader at `leadsFrom`. Earlier ones may have been
+    /// truncated.
     private long loggedStart;
     private long leadsFrom;
     private long wantedStart;
-    /// The start that waits for `mayBeginAt`. It is not raised meanwhile, or a busy log would never be deleted.
+    /// The new log start that waits for approval by `mayBeginAt`. It is not raised meanwhile, or a busy log would
+    /// never be deleted.
     private long awaitedStart = Long.MAX_VALUE;
-    /// Where the state is from that the shard began with.
+    /// The log position of the state with which the shard started.
     private long stateFrom;
-    /// Retention could delete more if the indexes were on the disk.
+    /// True if retention could delete more once the indexes are written to disk.
     private boolean areIndexesAwaited;
     private Lane.@Nullable Timer timer;
 
@@ -100,7 +103,7 @@ public final class Housekeeping {
         return sources.delayed;
     }
 
-    /// Share of the disk that is used, 0 to 1.
+    /// Returns the used fraction of the disk, from 0 to 1.
     public double diskUsed() {
         return diskUsed;
     }
@@ -113,13 +116,13 @@ public final class Housekeeping {
         return diskFreeBytes;
     }
 
-    /// Of the shard's log and of the messages that are kept besides it, without indexes.
+    /// Returns the size of the shard's log and kept messages, excluding indexes.
     public long storedBytes() {
         return sources.log.end() - sources.log.startPosition() + sources.keeper.keptBytes();
     }
 
-    /// Why no message of so many bytes is stored now, for people; null if it is. What is written besides
-    /// messages still finds room then.
+    /// Returns an error message if the disk has no space for a message of this size, otherwise null. Some space
+    /// stays reserved for records other than messages.
     public @Nullable String rejection(long bytes) {
         try {
             if (fullness != Retention.Fullness.FULL) {
@@ -134,7 +137,7 @@ public final class Housekeeping {
         return rejection();
     }
 
-    /// Why no message at all is stored, as of the last look; empty if there is room.
+    /// Returns an error message if the disk had no space for any message at the last measurement, otherwise empty.
     public Optional<String> noRoom() {
         return hasRoom ? Optional.empty() : Optional.of(rejection());
     }
@@ -149,18 +152,19 @@ public final class Housekeeping {
         chores.add(chore);
     }
 
-    /// The leader lets the log begin at a position only if `clear` says so; it is asked again in a second.
+    /// Sets a condition that must hold before the leader moves the log start to a position. A failed test is
+    /// repeated after a second.
     public void deleteOnlyIf(LongPredicate clear) {
         mayBeginAt = clear;
     }
 
-    /// `listener` is called on the leader with the new start of the log, just before that is logged. It returns
-    /// false to postpone it.
+    /// Sets the listener that the leader calls with a new log start just before logging it. The listener returns
+    /// false to postpone the change.
     public void beforeLogBegins(LongPredicate listener) {
         beforeStart = listener;
     }
 
-    /// `bytesBelow` estimates how much disk space it would free if the log began at a position.
+    /// Sets the function that estimates the disk space freed by moving the log start to a position.
     public void estimateReclaimable(LongUnaryOperator bytesBelow) {
         reclaimableBelow = bytesBelow;
     }
@@ -175,29 +179,30 @@ public final class Housekeeping {
         sources.keeper.close();
     }
 
-    /// The log's oldest needed position, as the leader logged it. Deleted with the next round: now the log is
-    /// being read.
+    /// Records a log start that the leader has logged. Deletion waits for the next retention pass, because the log
+    /// is being read during this call.
     public void deleteBelow(long position) {
         unsynced.replaced(wantedStart, sources.replication.safeEnd());
         wantedStart = Math.max(wantedStart, position);
     }
 
-    /// The shard begins with the state of `position`, which knows that the log is needed from `start` on. Which
-    /// topics are kept longer the indexes may still have to learn: nothing is deleted before they have come as far.
+    /// Initializes retention from the state at `position`, whose log start is `start`. Nothing is deleted until the
+    /// indexes reach `position`, because they may not yet know which topics have a longer retention.
     public void begin(long position, long start) {
         stateFrom = position;
         wantedStart = start;
         unsynced.restart(position);
     }
 
-    /// After a truncation that loses data, a start above `position` would apply to records that are yet to come.
+    /// Called when the log is truncated at `position`. Discards a higher log start, which is possible after data
+    /// loss and would otherwise apply to future records.
     public void truncated(long position) {
         forgetCopies();
         unsynced.restart(position);
         if (wantedStart > position) wantedStart = sources.log.startPosition();
     }
 
-    /// The highest start that a leader has logged, as far as this member has read.
+    /// Returns the highest logged log start that this member has read.
     long wantedStart() {
         return wantedStart;
     }
@@ -247,8 +252,7 @@ public final class Housekeeping {
         try {
             deleteUnneeded();
         } catch (CorruptRecordException e) {
-            // The record that the log would begin with is damaged, and the log looks into it: it goes once it
-            // is whole.
+            // Deletion reads the record at the new log start, which is corrupt. It is retried after the repair.
             logger.warn("retention is blocked by a corrupt record: {} node={}", e.getMessage(), config.self());
         }
     }
@@ -297,8 +301,8 @@ public final class Housekeeping {
         logger.info("retention start={} was={} node={}", position, sources.log.startPosition(), config.self());
     }
 
-    /// Where the log may begin. What is not deleted only because indexes are in memory, is once they are on the
-    /// disk.
+    /// Returns the highest possible new log start. If only unwritten index entries hold it back, requests that they
+    /// be written, so that a later pass can delete more.
     private long nextStart() {
         long needed = Math.min(sources.checkpoints.durablePosition(), sources.replication.lowestNeeded());
         needed = Math.min(needed, sources.indexes.oldestReferred());
@@ -321,7 +325,8 @@ public final class Housekeeping {
         return Math.max(loggedStart, wantedStart) > sources.log.startPosition();
     }
 
-    /// Only once the last deletion has had its effect on the disk.
+    /// Returns whether disk pressure requires an early deletion. Returns false until the previous deletion has
+    /// freed its space.
     private boolean deletesEarly() {
         if (isDeleting()) return false;
         return cluster.disks()
@@ -350,7 +355,7 @@ public final class Housekeeping {
         context.meter().add(BrokerMetric.LOG_BYTES_DELETED, kept - start);
     }
 
-    /// What must outlive the log was copied.
+    /// Resumes deletion after the messages that outlive the log have been copied.
     private void deleteKept() {
         try {
             delete();
@@ -359,19 +364,20 @@ public final class Housekeeping {
         }
     }
 
-    /// The log or its indexes are not what they were: what is being copied of them is void.
+    /// Abandons the copying of kept messages in progress, because the log or its indexes were truncated or
+    /// replaced.
     public void forgetCopies() {
         sources.archive.forget();
         sources.keeper.forget();
     }
 
-    /// Which topics are kept is not known until the state comes from a leader.
+    /// Suspends work on kept messages until a leader sends the state, which determines the topics to keep.
     public void awaitState() {
         sources.archive.forget();
         sources.keeper.awaitState();
     }
 
-    /// What this member itself would have to read again.
+    /// Returns the position from which this member would replay the log after a restart.
     public long needed() {
         return Math.min(sources.checkpoints.durablePosition(), sources.indexes.durablePosition());
     }

@@ -28,20 +28,20 @@ import org.jspecify.annotations.Nullable;
 /// When leadership begins it also reads the tail above the safe end, to obtain the state and the next queue offsets as
 /// of the end of the log.
 ///
-/// Owned by the shard's lane. Records are usually indexed in the pass that made them safe; a longer scan yields between
+/// Owned by the shard's lane. Records are usually indexed in the pass that committed them; a longer scan yields between
 /// small steps. Each derived structure tracks its own position, so a scan may begin below it without giving it a record
 /// twice.
 public final class Indexer {
-    /// Walked at once when more is safe.
+    /// The number of bytes indexed immediately, without yielding, when the safe end advances.
     private static final Tunable FIRST_STEP_BYTES = new Tunable("Indexer.FIRST_STEP_BYTES", 1 << 18, 64);
 
     private static final Tunable STEP_BYTES = new Tunable("Indexer.STEP_BYTES", 1 << 16, 64);
-    /// The leader's state is that of the end: records below are in it already.
+    /// The value of `stateEnd` on the leader, whose state already includes every record in the log.
     private static final long ALL = Long.MAX_VALUE;
 
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
-    /// Receivers of what the indexer reads.
+    /// The components that the indexer feeds.
     public record Fed(
             DerivedIndexes indexes,
             StateMachine machine,
@@ -55,7 +55,7 @@ public final class Indexer {
     private final Fed fed;
     private final int firstStepBytes;
     private final int stepBytes;
-    /// What is damaged may come back from another member, and is waited for.
+    /// True if a corrupt record can be repaired from another member, so that indexing waits instead of failing.
     private final boolean isRepairable;
     private final QueueKeys queueKeys;
     private long walked;
@@ -80,29 +80,28 @@ public final class Indexer {
         queueKeys = new QueueKeys(context.tuning());
     }
 
-    /// Everything below is in every index, and in the state.
+    /// Returns the position below which all records are in every index and in the state.
     public long position() {
         return walked;
     }
 
-    /// True while all that is safe is indexed and no tail is being read.
+    /// Returns whether all committed records are indexed and no tail scan is in progress.
     boolean isCaughtUp() {
         return walked >= safeEnd && whenScanned == null;
     }
 
-    /// True from the first time that all that was safe is indexed: what is served from then on is as new as it
-    /// can be.
+    /// Returns whether indexing has reached the safe end at least once, after which reads are up to date.
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }
 
-    /// What is known to be safe has changed from the ground up: `hasCaughtUp` begins anew.
+    /// Resets `hasCaughtUp` until indexing reaches the safe end again. Called once replication has started.
     public void mustCatchUp() throws IOException {
         hasCaughtUp = false;
         if (!stepPosted) step(firstStepBytes);
     }
 
-    /// Begins, or begins again: the state is that of `statePosition`. Walks once `safe` says how far.
+    /// Starts or restarts with the state as of `statePosition`. Indexing begins with the next call of `safe`.
     public void restart(long statePosition) {
         forgetTail();
         stateEnd = statePosition;
@@ -113,18 +112,19 @@ public final class Indexer {
         hasCaughtUp = false;
     }
 
-    /// `listener` is called after each step that indexed something, and when all safe records are indexed.
+    /// Sets the listener that is called after each step that indexed records, and when indexing catches up.
     public void whenWalked(Runnable listener) {
         whenWalked = listener;
     }
 
-    /// Everything below is safe.
+    /// Advances the safe end, and indexes the newly committed records.
     public void safe(long newSafeEnd) throws IOException {
         safeEnd = newSafeEnd;
         if (!stepPosted) step(firstStepBytes);
     }
 
-    /// Leadership begins: reads what lies between the safe end and the end of the log, then runs `whenRead`.
+    /// Scans the records between the safe end and the log end, then runs `whenRead`. Called when this node becomes
+    /// the leader.
     public void readTail(Runnable whenRead) throws IOException {
         whenScanned = whenRead;
         scanned = -1;
@@ -132,13 +132,13 @@ public final class Indexer {
         if (!stepPosted) step(firstStepBytes);
     }
 
-    /// Leadership ended before the tail was read, or after.
+    /// Cancels any tail scan and discards the next queue offsets. Called when leadership ends.
     public void forgetTail() {
         whenScanned = null;
         fed.nextOffsets.clear();
     }
 
-    /// One that was posted before the log was closed finds nothing to do.
+    /// Runs one indexing step. Does nothing if the log was closed after the step was scheduled.
     private void step(int bytes) throws IOException {
         if (!log.isOpen()) return;
         try {
@@ -148,8 +148,8 @@ public final class Indexer {
         }
     }
 
-    /// Nothing above can be indexed before the record is whole again. Where nobody else has it the node ends:
-    /// the log remembers, and the next start says what to do.
+    /// Suspends indexing at a corrupt record until it is repaired. Without another replica, stops the node: the log
+    /// records the corruption, and the next start prints the remedy.
     private void stopAt(CorruptRecordException damage) {
         stepPosted = true;
         log.suspect(damage.position());
@@ -160,7 +160,7 @@ public final class Indexer {
             });
     }
 
-    /// Now and then: what is damaged may have been repaired.
+    /// Retries indexing at a corrupt record, which may have been repaired. Called periodically.
     public void tryAgain() {
         if (!isBlocked) return;
         unblock();
@@ -200,7 +200,8 @@ public final class Indexer {
         fed.indexes.fedTo(walked);
     }
 
-    /// The term's opening record may not be written yet; nothing but that is missing below `scanTo` then.
+    /// Scans the next part of the tail. The only record below `scanTo` that may still be unwritten is the term's
+    /// opening record.
     private void scanOn(int bytes) throws IOException {
         if (scanned < 0) scanned = walked;
         scanned = walker.walk(scanned, Math.min(scanTo, log.writtenEnd()), bytes, this::scan);

@@ -16,13 +16,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Decides which messages outlive the log because they stand for messages of other topics: retries that their group has
-/// not consumed, transactions that were given up, and the marks of redrives. Their topics are *heirs*.
+/// Decides which messages outlive the log because they represent messages of other topics: retries that their group has
+/// not consumed, transactions that were given up, and redrive markers. Their topics, called *heirs*, inherit their
+/// retention.
 ///
-/// An heir mixes messages of many topics, so `TopicRetention` keeps it for the longest retention of any. Owned by the
-/// shard's lane.
+/// An inheriting topic mixes messages of many topics, so `TopicRetention` gives it the longest retention of any. Owned
+/// by the shard's lane.
 final class InheritedRetention {
-    /// As a position: no message is needed.
+    /// The sentinel position which means that no message is needed.
     static final long NOTHING = Long.MAX_VALUE;
 
     private final ConsumeQueues queues;
@@ -39,7 +40,7 @@ final class InheritedRetention {
                 || topic.equals(Names.TRANSACTION_CHECK_TOPIC);
     }
 
-    /// The heirs that have a queue or a start in this shard.
+    /// Returns the topics with inherited retention that have a queue or a start position in this shard.
     List<String> heirs() {
         return Stream.concat(
                         queues.ranges().keySet().stream().map(QueueKey::topic), queues.topicStarts().keySet().stream())
@@ -48,8 +49,8 @@ final class InheritedRetention {
                 .toList();
     }
 
-    /// No message of the heir below this position is needed. Below `logStart`, other replicas may keep messages that
-    /// this one does not serve, because their file is damaged or still on its way.
+    /// Returns the position below which no message of the topic is needed. Below `logStart`, other replicas may
+    /// keep messages that this one does not serve, because their file is corrupt or still being fetched.
     long neededFrom(String topic, long logStart) {
         long start = queues.topicStart(topic);
         boolean isKept = start != TopicStarts.OF_THE_LOG && start < logStart;
@@ -62,20 +63,20 @@ final class InheritedRetention {
         return lowest;
     }
 
-    /// Whether all needed messages of the heir are known to lie below this position.
+    /// Returns whether all needed messages of the topic are known to lie below the position `end`.
     boolean endsBelow(String topic, long end) {
         return QueueKey.ofTopic(queues.ranges(), topic).keySet().stream()
                 .filter(queue -> firstNeeded(queue) < queues.maxOffset(queue))
                 .allMatch(queue -> position(queue, queues.maxOffset(queue) - 1).orElse(end) < end);
     }
 
-    /// No message below this offset of an heir's queue is needed.
+    /// Returns the offset below which no message of the queue is needed.
     long firstNeeded(QueueKey queue) {
         return Names.isRetryTopic(queue.topic()) ? firstOwed(queue) : 0;
     }
 
-    /// No message of the heir at or above this position expires. A mark lies above its dead letter, and stays for as
-    /// long as that is served.
+    /// Returns the position from which the topic's messages must not expire. A redrive marker follows its dead
+    /// letter in the log, and is retained for as long as the dead letter is served.
     long expiresBelow(String topic) {
         if (!topic.equals(Names.REDRIVE_TOPIC)) return NOTHING;
         return queues.topicStarts().entrySet().stream()
@@ -90,7 +91,8 @@ final class InheritedRetention {
                 .anyMatch(range -> range.minOffset() < range.maxOffset());
     }
 
-    /// The offset of a POP group passes messages that it has not acknowledged.
+    /// Returns the first offset in a retry queue that its group has not finished. Considers unacknowledged
+    /// deliveries, because a POP group's offset moves past them.
     private long firstOwed(QueueKey queue) {
         var group = Names.groupOf(queue.topic()).orElseThrow();
         long first = state.get().offset(group, queue).orElse(0);
@@ -100,7 +102,7 @@ final class InheritedRetention {
         return first;
     }
 
-    /// Empty if this replica does not serve the message.
+    /// Returns the position of the message's record, or empty if this replica does not serve the message.
     private Optional<Long> position(QueueKey queue, long queueOffset) {
         try {
             return queues.get(queue, queueOffset).map(QueueEntry::record);

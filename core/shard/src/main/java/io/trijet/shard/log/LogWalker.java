@@ -18,14 +18,14 @@ final class LogWalker {
         this.checkedTo = log.end();
     }
 
-    /// Callback for each record. The reader stands on it.
+    /// Callback for each record, with the reader positioned at that record.
     interface Visitor {
         void visit(RecordReader record) throws IOException;
     }
 
-    /// Visits the records in `[from, to)`, at most `stepBytes` of them and at least one; returns where it
-    /// stopped. `to` must be a record boundary. Stops before a damaged record; one that stands at `from`
-    /// throws.
+    /// Visits the records in `[from, to)`, up to `stepBytes` but at least one record, and returns the position
+    /// reached. `to` must be a record boundary. Stops before a corrupt record, or throws if that is the first
+    /// record.
     long walk(long from, long to, int stepBytes, Visitor visitor) throws IOException {
         if (from >= to) return from;
         int bytes = (int) Math.min(stepBytes, to - from);
@@ -37,7 +37,7 @@ final class LogWalker {
                 while (records.next()) visitor.visit(records);
                 checkedTo = Math.max(checkedTo, records.end());
             } catch (CorruptRecordException e) {
-                // What was visited must not be visited again.
+                // Return the progress made, so that no record is visited twice.
                 if (records.end() == from) throw e;
             }
             return records.end();

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 ///
 /// Owned by the shard's lane. Used only while disk space is low.
 public final class ReclaimableLog {
-    /// Parts of a shard that are asked. `firstKept` has the queues that outlive the log, and from which offset.
+    /// The shard components that the estimate uses. `firstKept` maps each queue that outlives the log to its first
+    /// kept offset.
     public record Sources(
             Log log,
             ConsumeQueues queues,
@@ -31,7 +32,7 @@ public final class ReclaimableLog {
         this.sources = sources;
     }
 
-    /// The bytes that would be freed if the log began at `position`. 0 while that is not known.
+    /// Returns the bytes that moving the log start to `position` would free, or 0 while that is unknown.
     public long bytesBelow(long position) {
         long start = sources.log.startPosition();
         if (position <= start) return 0;

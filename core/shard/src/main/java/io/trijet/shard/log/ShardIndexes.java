@@ -55,15 +55,15 @@ public record ShardIndexes(
         return new ShardIndexes(queues, keys, transactions, timers, waiting, new DerivedIndexes(all));
     }
 
-    /// The same for a command that changes the files of a node that does not run.
+    /// Opens the indexes for an offline command that modifies the files of a stopped node.
     public static DerivedIndexes openOffline(StorageContext context, Consumer<IOException> failed) throws IOException {
         var transactions = new PendingTransactions.Settings(TransactionLimits.defaults(), 0, Long.MAX_VALUE, 0);
         return open(context, IndexConfig.DEFAULT, IndexMemory.standalone(), () -> transactions, (_, _, _) -> {}, failed)
                 .all();
     }
 
-    /// What was written before there was an index of transactions may have half messages all the same: a node
-    /// of a later version had led.
+    /// Returns the position from which to build a missing transaction index. A log that predates the index can
+    /// still contain half messages, if a node of a later version was the leader.
     private static long firstHalfMessage(ConsumeQueues queues) throws IOException {
         var first = queues.get(HalfMessages.QUEUE, queues.minOffset(HalfMessages.QUEUE));
         var verdict = queues.get(HalfMessages.VERDICTS, queues.firstInLog(HalfMessages.VERDICTS));

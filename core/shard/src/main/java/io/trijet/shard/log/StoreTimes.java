@@ -18,20 +18,20 @@ public final class StoreTimes {
     private final Log log;
     private final LongFunction<OptionalLong> archived;
 
-    /// For queues of which nothing is archived.
+    /// Creates an instance for queues without archived messages.
     public StoreTimes(ConsumeQueues queues, Log log) {
         this(queues, log, _ -> OptionalLong.empty());
     }
 
-    /// `archived` returns the store time of the newest message in a file whose records are not local, given the
-    /// position of one of them.
+    /// Creates an instance. Given the position of a record that is only in the archive, `archived` returns the
+    /// newest store time in that record's file.
     public StoreTimes(ConsumeQueues queues, Log log, LongFunction<OptionalLong> archived) {
         this.queues = queues;
         this.log = log;
         this.archived = archived;
     }
 
-    /// Empty if the queue has no message there (any more).
+    /// Returns the store time of the message at this offset, or empty if the queue has no such message.
     public OptionalLong at(QueueKey queue, long queueOffset) throws IOException {
         var entry = queues.get(queue, queueOffset);
         if (entry.isEmpty()) return OptionalLong.empty();
@@ -43,7 +43,8 @@ public final class StoreTimes {
         }
     }
 
-    /// The first message stored at the time or later; the queue's max offset if there is none.
+    /// Returns the offset of the first message stored at or after `millis`, or the queue's max offset if there is
+    /// none.
     public long firstFrom(QueueKey queue, long millis) throws IOException {
         long low = queues.minOffset(queue);
         long high = queues.maxOffset(queue);
@@ -56,7 +57,8 @@ public final class StoreTimes {
         return low;
     }
 
-    /// The last message stored at the time or earlier; the queue's min offset if there is none.
+    /// Returns the offset of the last message stored at or before `millis`, or the queue's min offset if there is
+    /// none.
     public long lastUntil(QueueKey queue, long millis) throws IOException {
         if (millis == Long.MAX_VALUE) return Math.max(queues.minOffset(queue), queues.maxOffset(queue) - 1);
         return Math.max(queues.minOffset(queue), firstFrom(queue, millis + 1) - 1);

@@ -16,7 +16,7 @@ final class TopicCount {
     private final ConsumeQueues queues;
     private final String topic;
     private final TopicSize size;
-    /// The first offset of each queue that is not counted yet. While a round is under way `cursors` have it.
+    /// The first uncounted offset of each queue. During a round, `cursors` holds the current offsets instead.
     private final Map<QueueKey, Long> next = new HashMap<>();
 
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
@@ -35,7 +35,8 @@ final class TopicCount {
         return size;
     }
 
-    /// Begins a round: what the queues have now is to be counted. Nothing below `begin` is served any more.
+    /// Starts a round that counts the messages now in the queues. Messages below the position `begin` are no longer
+    /// served.
     void begin(long begin) throws IOException {
         size.leaveBelow(begin);
         cursors.clear();
@@ -51,7 +52,7 @@ final class TopicCount {
         else next.put(cursor.queue(), cursor.offset());
     }
 
-    /// Counts the next messages, at most so many. False if the round is over.
+    /// Counts up to `maxMessages` more messages. Returns false when the round is complete.
     boolean goOn(int maxMessages) throws IOException {
         for (int i = 0; i < maxMessages; i++) {
             var cursor = cursors.poll();
@@ -62,7 +63,7 @@ final class TopicCount {
         return true;
     }
 
-    /// What cannot be read is tried again in the next round.
+    /// Advances the cursor. A corrupt entry ends the round, and is retried in the next one.
     private void advance(QueueCursor cursor) throws IOException {
         try {
             cursor.advance();

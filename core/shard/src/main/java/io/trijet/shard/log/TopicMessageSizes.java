@@ -20,16 +20,16 @@ import java.util.SortedMap;
 /// Readable from any thread. While the sizes are being requested, the shard's lane samples a few consume queue entries
 /// of each topic, in short steps with pauses; otherwise it reads nothing.
 public final class TopicMessageSizes {
-    /// For so long after a question the answer is kept new.
+    /// How long the averages continue to be refreshed after a request.
     private static final long INTEREST_NANOS = Duration.ofMinutes(1).toNanos();
-    /// Between two rounds through all topics.
+    /// The pause between two sampling rounds over all topics.
     private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
-    /// Of one step, at most.
+    /// The maximum number of topics sampled in one step.
     private static final Tunable STEP_TOPICS = new Tunable("TopicMessageSizes.STEP_TOPICS", 100, 1);
-    /// Messages of a topic that are looked at, evenly spread over all that it has.
+    /// The number of messages sampled per topic, evenly spread over its stored messages.
     private static final int SAMPLES = 16;
 
     private final ShardContext context;
@@ -40,7 +40,7 @@ public final class TopicMessageSizes {
     private long interestUntilNanos = Long.MIN_VALUE;
     private long restUntilNanos = Long.MIN_VALUE;
     private boolean isUnderWay;
-    /// What is left of the round that is under way, and what it has found.
+    /// The queues that the current round has yet to sample.
     private SortedMap<QueueKey, QueueRange> left = Collections.emptySortedMap();
 
     private Map<String, Integer> found = new HashMap<>();
@@ -51,13 +51,14 @@ public final class TopicMessageSizes {
         this.queues = queues;
     }
 
-    /// Average sizes, by topic. Any thread. The first questions find none: it takes a second or more.
+    /// Returns the average message size by topic. Thread-safe. The result is empty at first, because sampling
+    /// starts on demand and takes a second or more.
     public Map<String, Integer> averages() {
         isAsked = true;
         return averages;
     }
 
-    /// On the lane.
+    /// Starts a sampling round if one is due. Must be called on the shard's lane.
     public void everySecond() {
         long now = context.clock().nanos();
         if (isAsked) {
@@ -117,12 +118,12 @@ public final class TopicMessageSizes {
         return range.maxOffset() - range.minOffset();
     }
 
-    /// Of so many messages, the one that this sample looks at.
+    /// Returns the index of the message, out of `count`, to read for this sample.
     private static long place(int sample, long count) {
         return count * (2 * sample + 1) / (2 * SAMPLES);
     }
 
-    /// 0 if the message is no longer there.
+    /// Returns the message's size, or 0 if it has been deleted.
     private int size(QueueKey queue, long queueOffset) {
         try {
             return queues.get(queue, queueOffset).map(entry -> entry.size()).orElse(0);

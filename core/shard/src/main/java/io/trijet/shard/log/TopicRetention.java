@@ -44,26 +44,27 @@ import org.slf4j.LoggerFactory;
 /// exceeded applies.
 ///
 /// The messages of a topic whose start lies below the log's are kept outside the log (`MessageKeeper`). A topic with a
-/// longer retention therefore gets a start before the log loses any of its messages. So does an heir without a time
-/// of its own (`InheritedRetention`), but only while it has a message that is needed.
+/// longer retention therefore gets a start position before the log loses any of its messages. So does a topic that
+/// inherits its retention (`InheritedRetention`), but only while it has a message that is needed.
 ///
 /// Owned by the shard's lane. Checks some topics each second, and does nothing if no topic has its own retention.
 public final class TopicRetention {
     private static final Logger logger = LoggerFactory.getLogger(TopicRetention.class);
 
-    /// After so long in one pass, the other topics wait for the next second.
+    /// The time limit of one pass; the remaining topics are checked in the next second.
     private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
-    /// For so long a topic's start is kept that seems to have lost its own retention: this node's catalog may be
-    /// old.
+    /// How long a topic keeps its start position after its own retention appears to be removed, because this node's
+    /// catalog may be stale.
     private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /// A few starts are appended like any small record: on a full disk they fit into the log's preallocated space.
+    /// The size up to which topic starts are appended without checking disk space. Like any small record, they fit
+    /// in the log's preallocated space on a full disk.
     private static final long UNCHECKED_BYTES = 1 << 14;
 
     private static final Tunable MAX_PER_RECORD = new Tunable("TopicRetention.MAX_PER_RECORD", 500, 1);
 
-    /// Parts of a shard that are asked. `catalog` has the broker name's topics, once `isCatalogKnown`, and has
-    /// missed no change of them while `isCatalogCurrent`.
+    /// The shard components that topic retention uses. `catalog` holds the shard's topics once `isCatalogKnown` is
+    /// true, and is up to date while `isCatalogCurrent` is true.
     public record Sources(
             Log log,
             ConsumeQueues queues,
@@ -78,24 +79,25 @@ public final class TopicRetention {
     private final ShardContext context;
     private final ClusterRetention cluster;
     private final Sources sources;
-    /// Topics with a time of their own, in milliseconds, as of the catalog's `topicsVersion`.
+    /// The retention time in milliseconds of each topic that has its own, as of the catalog's `topicsVersion`.
     private final SortedMap<String, Long> retentions = new TreeMap<>();
     private final TopicSizes sizes;
     private final InheritedRetention inherited;
-    /// The longest time of any topic, on any broker name: a consumer may send a message back to another one.
+    /// The longest retention time of any topic on any shard, because a consumer may send a message back to a
+    /// different shard.
     private long longestMillis;
 
     private long topicsVersion = -1;
     private final ArrayDeque<String> left = new ArrayDeque<>();
     private long roundNanos;
-    /// What was logged and has not come back yet, up to `loggedEnd`.
+    /// The topic starts that are appended but not yet indexed. Their records end at `loggedEnd`.
     private final Map<String, Long> logged = new HashMap<>();
     private long loggedEnd;
-    /// Where the log begins, as this leader has logged it; 0 if it has not.
+    /// The last log start that this leader logged; 0 if none.
     private long loggedBegin;
-    /// Where this leadership began.
+    /// The log position at which the current leadership started.
     private long leadsFrom = -1;
-    /// Since when topics have a start and no retention of their own.
+    /// For each topic that has a start position but no retention of its own, the time when this was first noticed.
     private final Map<String, Long> strays = new HashMap<>();
 
     public TopicRetention(ShardContext context, ClusterRetention cluster, Sources sources) {
@@ -113,8 +115,8 @@ public final class TopicRetention {
 
     public void everySecond() {
         if (!isReady() || (longestMillis == 0 && sizes.isEmpty())) return;
-        // A node that was away may not know yet that a topic is to be kept longer now.
-        // It may have learned that just now, on another event loop, so the catalog is read again.
+        // A node that was down may have missed an increase of a topic's retention. Another event loop may have
+        // published it just now, so the catalog is read again.
         if (!sources.isCatalogCurrent.getAsBoolean() || !isReady()) return;
         long now = context.clock().nanos();
         if (left.isEmpty() && now - roundNanos >= context.config().limits().get(Limit.RETENTION_INTERVAL)) {
@@ -133,8 +135,9 @@ public final class TopicRetention {
         log(found);
     }
 
-    /// The log is to begin at `position`: topics that are kept longer must have a start by then, and others none
-    /// below. False while that is not known, or cannot be logged.
+    /// Prepares to move the log start to `position`: logs a start for each topic with a longer retention, and
+    /// clears other topics' starts below `position`. Returns false if the starts cannot be determined or logged
+    /// yet.
     public boolean logBegins(long position) {
         if (!isReady()) return false;
         long before = logStart();
@@ -144,7 +147,7 @@ public final class TopicRetention {
         var known = new TreeMap<>(sources.queues.topicStarts());
         known.putAll(logged);
         known.forEach((topic, start) -> {
-            // Each leader repeats the starts once, because a replica may have lost one in a truncation.
+            // Each leader logs all topic starts again once, because a replica may have lost one in a truncation.
             if (loggedBegin == 0 && start != TopicStarts.OF_THE_LOG) found.put(topic, start);
             boolean isOver =
                     start != TopicStarts.OF_THE_LOG && start < position && !isKeptBesides(topic, start, before);
@@ -157,14 +160,15 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Whether replicas whose logs begin at `position` may keep messages below it. A topic may get its start just
-    /// before the log does, so that is unknown until the log's start is indexed.
+    /// Returns whether replicas whose logs start at `position` may keep messages below it. Returns true until that
+    /// log start is indexed, because a topic's start may be logged just before it.
     public static boolean mayKeepBelow(ConsumeQueues queues, long position) {
         return queues.logStart() < position
                 || queues.topicStarts().values().stream().anyMatch(start -> start <= queues.logStart());
     }
 
-    /// Lets an heir begin at its first needed message, if the log is about to lose that, and otherwise with the log.
+    /// Sets the start of a topic with inherited retention to its first needed message, if the log is about to
+    /// delete that message, and otherwise to the log start.
     private void keepNeeded(String heir, long position, Map<String, Long> found) {
         if (!inherits(heir)) return;
         strays.remove(heir);
@@ -180,12 +184,13 @@ public final class TopicRetention {
                 || (start(topic) != TopicStarts.OF_THE_LOG && start(topic) < logStart());
     }
 
-    /// Everything below may be gone, on one member or all.
+    /// Returns the highest known log start. Any member may have deleted the log below it.
     private long logStart() {
         return Math.max(loggedBegin, Math.max(sources.queues.logStart(), sources.log.startPosition()));
     }
 
-    /// What is kept besides the log stays until it is too old, also if the log is kept longer by now.
+    /// Returns whether the topic's messages are kept outside the log. Messages that are already kept stay until
+    /// they expire, even if the log's retention has since become longer.
     private boolean isKeptBesides(String topic, long start, long logStart) {
         return isKeptLonger(topic) || inherits(topic) || (retentions.containsKey(topic) && start < logStart);
     }
@@ -198,7 +203,7 @@ public final class TopicRetention {
             topicsVersion = -1;
             sizes.forget();
         }
-        // Leaders before may have logged a start that is not indexed yet.
+        // Previous leaders may have logged a start that is not indexed yet.
         boolean isReady = sources.appender.isOpen()
                 && sources.queues.position() >= leadsFrom
                 && sources.isCatalogKnown.getAsBoolean();
@@ -240,8 +245,8 @@ public final class TopicRetention {
         return own != null && isLongerThanTheLog(own);
     }
 
-    /// The queues whose messages would outlive the log, and from which offset. The same on any replica, whether it
-    /// leads or not.
+    /// Returns the first kept offset of each queue whose messages would outlive the log. The result is the same on
+    /// the leader and on followers.
     public Map<QueueKey, Long> firstKeptOffsets() {
         var catalog = sources.catalog.get();
         var offsets = new TreeMap<QueueKey, Long>();
@@ -256,13 +261,14 @@ public final class TopicRetention {
         return offsets;
     }
 
-    /// Here the shortest retention of any node is the careful one: it protects the most topics from the log's size
-    /// limit and from a full disk.
+    /// Returns whether a topic's retention exceeds the log's. The shortest log retention of any node is the
+    /// conservative choice here: it protects the most topics from the log's size limit and from a full disk.
     private boolean isLongerThanTheLog(long ownMillis) {
         return ownMillis > cluster.agreement().smallestKnown(ComparedSetting.RETENTION);
     }
 
-    /// 0 if the topic has no time of its own. Version 0.1.0 stored any text: what is no number means none.
+    /// Returns the topic's own retention time, or 0 if it has none. A non-numeric value, which version 0.1.0
+    /// accepted, counts as none.
     static long ownMillis(TopicConfig topic) {
         try {
             long hours = Long.parseLong(attribute(topic, Attributes.RESERVE_TIME));
@@ -272,7 +278,8 @@ public final class TopicRetention {
         }
     }
 
-    /// `isInLog`: none of its messages is kept besides the log.
+    /// Returns whether the topic's own retention disappeared so recently that the catalog may be stale. `isInLog`
+    /// is true if none of its messages is kept outside the log.
     private boolean isDoubtful(String topic, boolean isInLog) {
         if (retentions.containsKey(topic) || (isInLog && sizes.isLimited(topic))) return false;
         long now = context.clock().nanos();
@@ -284,13 +291,13 @@ public final class TopicRetention {
         return last == null ? sources.queues.topicStart(topic) : last;
     }
 
-    /// Nothing in records below is served.
+    /// Returns the position below which none of the topic's messages is served.
     private long begin(String topic) {
         long start = start(topic);
         return Math.max(sources.queues.deletedAt(topic), start == TopicStarts.OF_THE_LOG ? logStart() : start);
     }
 
-    /// Moves the topic's start past what is too old.
+    /// Computes a new start position past the topic's expired messages, and adds it to `found`.
     private void look(String topic, Map<String, Long> found) {
         if (!retentions.containsKey(topic) && !inherits(topic)) return;
         long keepMillis = retentions.getOrDefault(
@@ -305,7 +312,8 @@ public final class TopicRetention {
                 end = Math.max(end, endOfOld(queue, keepMillis));
             end = Math.min(pastExpiredFile(end, keepMillis), inherited.expiresBelow(topic));
             if (end <= begin(topic)) return;
-            // Only an heir that begins in the log is known to be empty, and can lose its start.
+            // A topic with inherited retention is known to be empty, and can drop its start, only if it starts
+            // within the log.
             boolean isOver = inherits(topic) && inherited.endsBelow(topic, end);
             found.put(topic, isOver ? Math.max(end, logStart()) : end);
         } catch (CorruptRecordException e) {
@@ -320,19 +328,20 @@ public final class TopicRetention {
         }
     }
 
-    /// Moves a start inside of an expired archived file to that file's end. The file is dropped only once all of its
-    /// topics start behind it, and an idle topic has no later message that would move its start there.
+    /// Moves a start that lies inside an expired archived file to that file's end. The file is dropped only once
+    /// all its topics start after it, and an idle topic has no later message that would move its start there.
     private long pastExpiredFile(long start, long keepMillis) {
         boolean isExpired = isOld(sources.archive.newestMillis(start - 1), keepMillis);
         return isExpired ? sources.archive.endOfFileAt(start - 1) : start;
     }
 
-    /// Where the queue's last message ends that is too old; 0 if there is none. All before it are at least as old.
+    /// Returns the end position of the queue's last expired message, or 0 if there is none. Earlier messages are at
+    /// least as old.
     private long endOfOld(QueueKey queue, long keepMillis) throws IOException {
         long low = sources.queues.minOffset(queue);
         long high = sources.queues.maxOffset(queue);
         if (low == high || !isOld(queue, low, keepMillis)) return 0;
-        // Mostly few have become too old since the last look: ever larger steps from the first one on.
+        // Exponential search from the oldest message, because usually few have expired since the last check.
         for (long step = 1; high - low > step; step *= 2) {
             if (isOld(queue, low + step, keepMillis)) low += step;
             else high = low + step;
@@ -356,7 +365,8 @@ public final class TopicRetention {
         return stored.isPresent() && context.clock().ageMillis(stored.getAsLong()) > keepMillis;
     }
 
-    /// False if nothing was logged. Starts that were computed before a topic's deletion is indexed could undo it.
+    /// Appends the topic starts. Returns false, appending nothing, if the disk is full or a topic deletion is not
+    /// yet indexed: starts computed before that could undo the deletion.
     private boolean log(SortedMap<String, Long> starts) {
         if (starts.isEmpty()) return true;
         if (sources.queues.position() < sources.appender.topicDeletionEnd() || !hasRoom(starts)) return false;
@@ -369,7 +379,8 @@ public final class TopicRetention {
         return true;
     }
 
-    /// Starts lead to deletions, so they may use the space that messages leave free. Padding can double their size.
+    /// Returns whether the disk has space for the topic starts. They lead to deletions, so they may use the space
+    /// that is closed to messages. Padding can double their size.
     private boolean hasRoom(SortedMap<String, Long> starts) {
         long bytes = 2L * LoggedStarts.encodedBytes(starts);
         try {

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 final class TopicSize {
     private static final int PIECES = 256;
 
-    /// Consecutive messages of the topic, from the record at `record` on.
+    /// A chunk of consecutive messages of the topic, starting with the record at `record`.
     private static final class Piece {
         final long record;
         long bytes;
@@ -35,7 +35,7 @@ final class TopicSize {
         return maxBytes;
     }
 
-    /// Adds a message of the record at this position.
+    /// Adds a message that is stored in the record at position `record`.
     void add(long record, int messageBytes) {
         var last = pieces.peekLast();
         if (last == null || (record != lastRecord && last.bytes >= maxBytes / PIECES)) {
@@ -51,7 +51,8 @@ final class TopicSize {
         }
     }
 
-    /// Messages in records below `position` are gone for another reason. A piece leaves once all of its are.
+    /// Removes the chunks that lie entirely below `position`, whose messages were deleted for a reason other than
+    /// size.
     void leaveBelow(long position) {
         while (pieces.size() > 1 && secondRecord() <= position) bytes -= pieces.removeFirst().bytes;
     }
@@ -62,7 +63,7 @@ final class TopicSize {
         return each.next().record;
     }
 
-    /// The first record that has messages which fit; empty if none had to leave.
+    /// Returns the position of the oldest record within the size limit, or empty if the limit was never exceeded.
     OptionalLong start() {
         return isCut ? OptionalLong.of(pieces.getFirst().record) : OptionalLong.empty();
     }

@@ -26,9 +26,9 @@ final class TopicSizes {
     private static final Logger logger = LoggerFactory.getLogger(TopicSizes.class);
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
-    /// Between two looks at the clock.
+    /// The number of messages counted between two clock reads.
     private static final Tunable BATCH_MESSAGES = new Tunable("TopicSizes.BATCH_MESSAGES", 256, 1);
-    /// Of one step, at most.
+    /// The maximum number of messages counted in one step.
     private static final Tunable STEP_MESSAGES = new Tunable("TopicSizes.STEP_MESSAGES", 16_384, 16);
 
     private final ShardContext context;
@@ -39,12 +39,12 @@ final class TopicSizes {
     private final ArrayDeque<TopicCount> waiting = new ArrayDeque<>();
     private final int batchMessages;
     private final int stepMessages;
-    /// Null between two topics.
+    /// The topic being counted; null between topics.
     private @Nullable TopicCount current;
 
     private boolean isPosted;
 
-    /// `begins`: the position below which nothing of a topic is served any more.
+    /// Creates the instance. `begins` returns the position below which a topic's messages are no longer served.
     TopicSizes(ShardContext context, Log log, ConsumeQueues queues, ToLongFunction<String> begins) {
         stepMessages = context.tuned(STEP_MESSAGES);
         batchMessages = context.tuned(BATCH_MESSAGES);
@@ -54,7 +54,7 @@ final class TopicSizes {
         this.begins = begins;
     }
 
-    /// The topics that may only take so many bytes now. What was counted of one stays if that is the same.
+    /// Sets the size limits by topic. A topic whose limit is unchanged keeps its count.
     void limit(Map<String, Long> maxBytes) {
         counts.values().removeIf(known -> known.size().maxBytes() != maxBytes.getOrDefault(known.topic(), -1L));
         maxBytes.forEach((topic, max) -> counts.computeIfAbsent(topic, _ -> new TopicCount(queues, topic, max)));
@@ -68,14 +68,14 @@ final class TopicSizes {
         return counts.containsKey(topic);
     }
 
-    /// What was counted is of another time as leader.
+    /// Discards all counts, which belong to an earlier leadership.
     void forget() {
         counts.clear();
         waiting.clear();
         current = null;
     }
 
-    /// Counts what has come since the last time, soon.
+    /// Starts counting the messages added since the last round, unless a round is in progress.
     void count() {
         if (current != null || !waiting.isEmpty()) return;
         waiting.addAll(counts.values());
@@ -99,7 +99,7 @@ final class TopicSizes {
         });
     }
 
-    /// False if there is nothing left to do.
+    /// Counts the next batch of messages. Returns false if no work remains.
     private boolean goOn() {
         var count = current == null ? waiting.poll() : current;
         if (count == null) return false;

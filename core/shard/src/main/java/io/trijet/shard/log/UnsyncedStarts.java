@@ -8,21 +8,23 @@ import java.util.TreeMap;
 ///
 /// Each start waits only for its own record, so a busy log is deleted too. Owned by the shard's lane.
 final class UnsyncedStarts {
-    /// Until the log is fsynced up to the key, it is kept from the value on.
+    /// Maps a log position to the log start that stays in effect until the log is fsynced up to that position.
     private final TreeMap<Long, Long> keptFrom = new TreeMap<>();
 
-    /// A record below `end` has replaced the start `previous`.
+    /// Notes that a record below `end` has replaced the log start `previous`.
     void replaced(long previous, long end) {
         keptFrom.putIfAbsent(end, previous);
     }
 
-    /// All that is known of the current start is that its record lies below `end`.
+    /// Blocks all deletion until the log is fsynced up to `end`, because the current start's record may be anywhere
+    /// below it.
     void restart(long end) {
         keptFrom.clear();
         keptFrom.put(end, 0L);
     }
 
-    /// Forgets the starts that are fsynced, and returns how far the others let the log be deleted.
+    /// Removes the entries that are now fsynced, and returns the position below which the remaining ones allow
+    /// deletion.
     long advance(long persistedEnd) {
         keptFrom.headMap(persistedEnd, true).clear();
         return keptFrom.isEmpty() ? Long.MAX_VALUE : keptFrom.firstEntry().getValue();

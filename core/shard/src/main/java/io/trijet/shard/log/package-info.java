@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Background work that follows the commit log: indexing, checkpoints and retention. It handles no requests.
 ///
-/// Start with `Indexer`, which feeds safe records to the state and to the indexes that `ShardIndexes` lists.
+/// Start with `Indexer`, which feeds committed records to the state and to the indexes that `ShardIndexes` lists.
 /// `Checkpointer` and `Housekeeping` allow old parts of the log to be deleted.
 @NullMarked
 package io.trijet.shard.log;

@@ -45,8 +45,8 @@ public final class MessageFinder {
     private final int shardNumber;
     private final int maxMessageBytes;
 
-    /// `isArchived`: only the archive has the record that has the byte at this position. `mayBeReused`: an earlier
-    /// generation may have had another message there.
+    /// Creates a finder. `isArchived` tests whether the record at a position is only in the archive; `mayBeReused`
+    /// tests whether an earlier generation may have had another message there.
     public MessageFinder(
             ShardContext context,
             Log log,
@@ -68,15 +68,15 @@ public final class MessageFinder {
 
     /// Result of a search for a message by its physical offset.
     public sealed interface Found {
-        /// Its stored bytes, copied.
+        /// A found message, with a copy of its stored bytes.
         record Message(MemorySegment bytes) implements Found {}
 
-        /// There is no message that is safe, or the request may not have it: the answer says which.
+        /// A failed lookup: there is no such committed message, or access is denied. The response gives the reason.
         record Rejected(Response answer) implements Found {}
     }
 
-    /// Looks for the message that a request names, and gives it only to those who may have it. A message in a topic of
-    /// the broker's own is judged by the topic that it is for.
+    /// Looks up the message that a request names, and checks the sender's permission. A message in an internal
+    /// topic is authorized against its destination topic.
     public Found find(Request.OfMessage request, ArrivedRequest by) {
         var archived = archived(request);
         if (archived.isPresent())
@@ -92,8 +92,8 @@ public final class MessageFinder {
                 .orElseGet(() -> new Found.Message(bytes.get()));
     }
 
-    /// A transaction decision or a send-back also names its message by id, which tells it from a later one at the same
-    /// position.
+    /// Returns an error response if the message id in a transaction decision or send-back does not match the stored
+    /// message, which means that a later message has reused the position.
     private Optional<Response> mismatch(Request.OfMessage request, ArrivedRequest by, MemorySegment bytes) {
         if (!mayBeReused.test(MessageWriter.position(request.physicalOffset()))) return Optional.empty();
         var id = request instanceof Request.EndTransaction end
@@ -109,8 +109,8 @@ public final class MessageFinder {
                 "the message was lost: physical offset " + request.physicalOffset() + " now has another message"));
     }
 
-    /// Why the record that has the byte at `position` cannot be read now, if it is in the archive. If it is on its way
-    /// here it is being fetched now.
+    /// Returns the reason why the record containing `position` cannot be read yet, if it is only in the archive.
+    /// Starts fetching the record if possible.
     public Optional<ArchivedRecordException> archived(long position) {
         if (position >= log.startPosition() || !isArchived.test(position)) return Optional.empty();
         try (var _ = log.glance(position, 1)) {
@@ -122,13 +122,13 @@ public final class MessageFinder {
         }
     }
 
-    /// The same for the message that a request names.
+    /// Returns the reason why the requested message cannot be read yet, if it is only in the archive.
     public Optional<ArchivedRecordException> archived(Request.OfMessage request) {
         boolean mine = MessageWriter.shardNumber(request.physicalOffset()) == shardNumber;
         return mine ? archived(MessageWriter.position(request.physicalOffset())) : Optional.empty();
     }
 
-    /// The topic whose permissions apply to a stored message.
+    /// Returns the topic whose permissions apply to a stored message.
     public static String realTopic(MemorySegment message) {
         var topic = MessageCodec.topic(message, 0);
         if (!Names.isForbiddenForProducers(topic)) return topic;
@@ -143,15 +143,15 @@ public final class MessageFinder {
             var claimed = claimAt(position, physicalOffset);
             return claimed.isEmpty() ? Optional.empty() : confirmed(claimed.get(), position);
         } catch (CorruptRecordException _) {
-            // The log has counted and reported it: damaged bytes are nobody's message.
+            // The log has already counted and reported the corruption; treat the message as missing.
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("message at position " + position, e);
         }
     }
 
-    /// The message at `position` in the record at `record`, its record checked, its bytes copied. Empty if the log
-    /// no longer has it, or if it is damaged: damaged bytes are counted, never served.
+    /// Verifies the record at `record`, and returns a copy of its message at `position`. Returns empty if the log
+    /// no longer has the record or it is corrupt; corrupt reads are counted, and never served.
     public Optional<MemorySegment> bytesAt(long record, long position) {
         if (!log.holds(record)) return Optional.empty();
         try {
@@ -171,7 +171,7 @@ public final class MessageFinder {
         }
     }
 
-    /// When a queue's message was stored, in milliseconds; 0 if it is not there.
+    /// Returns the store time of a queue's message in milliseconds, or 0 if the message is unavailable.
     public long storeTimestampOf(QueueKey queue, long queueOffset) {
         try {
             var entry = queues.get(queue, queueOffset);
@@ -183,10 +183,11 @@ public final class MessageFinder {
         }
     }
 
-    /// A message's place in its queue, as the bytes at a position claim it.
+    /// The unverified queue and offset read from the bytes at a position.
     private record Claim(QueueKey queue, long queueOffset) {}
 
-    /// Unchecked bytes: whatever they say must be confirmed.
+    /// Parses the unverified bytes at `position` as a message. The result must be confirmed against the consume
+    /// queue.
     private Optional<Claim> claimAt(long position, long physicalOffset) {
         int max = (int) Math.min(maxMessageBytes, replication.safeEnd() - position);
         int size = claimedBytes(position);
@@ -202,7 +203,7 @@ public final class MessageFinder {
         }
     }
 
-    /// Read first, because a peek copies all that it is asked for.
+    /// Reads only the message's size field, because `peek` copies the whole requested range.
     private int claimedBytes(long position) {
         try (var head = log.peek(position, Integer.BYTES)) {
             return head.bytes().byteSize() < Integer.BYTES ? 0 : MessageCodec.storedBytes(head.bytes(), 0);

@@ -39,15 +39,15 @@ public final class MessageWriter {
         this.maxPayloadBytes = context.config().settings().storage().maxPayloadBytes();
     }
 
-    /// See `Appender.untilServed`.
+    /// Wraps `waiter` so that it receives `SAFE` only once the record is visible on every live member.
     public AppendListener untilServed(AppendListener waiter) {
         return appender.untilServed(waiter);
     }
 
-    /// Places of written messages: the queue offset of the first (the others follow),
-    /// and each one's physical offset.
+    /// The locations of written messages: the first of their consecutive queue offsets, and each one's physical
+    /// offset.
     public static final class Stored implements Log.Payload {
-        /// Empty once they are written, so that a pending response does not keep them.
+        /// The messages to write. Cleared once written, so that a pending response does not retain them.
         private List<MessageDraft> drafts;
 
         private final long firstQueueOffset;
@@ -99,44 +99,45 @@ public final class MessageWriter {
         }
     }
 
-    /// The physical offset that clients and tools see for a message at this position.
+    /// Returns the physical offset that clients and tools see for a message at this position.
     public long physicalOffset(long position) {
         return shardBase + position;
     }
 
-    /// The position in its shard's log that such an offset means.
+    /// Extracts the log position from a physical offset.
     public static long position(long physicalOffset) {
         return physicalOffset & ((1L << MessageId.POSITION_BITS) - 1);
     }
 
-    /// The number of the shard whose log such an offset means.
+    /// Extracts the shard number from a physical offset.
     public static int shardNumber(long physicalOffset) {
         return (int) (physicalOffset >>> MessageId.POSITION_BITS);
     }
 
-    /// Bytes that these messages take in the log.
+    /// Returns the encoded size of these messages in the log.
     public long payloadBytes(List<MessageDraft> drafts) {
         long bytes = 0;
         for (var draft : drafts) bytes += MessageCodec.size(draft, storeHost);
         return bytes;
     }
 
-    /// The offset of the queue's next message: what is above the safe end counts.
+    /// Returns the offset of the queue's next message, counting uncommitted messages.
     public long nextOffset(QueueKey queue) {
         return nextOffsets.next(queue);
     }
 
-    /// The most that one append may take.
+    /// Returns the maximum payload size of one append.
     public int maxPayloadBytes() {
         return maxPayloadBytes;
     }
 
-    /// Why an append of this many bytes must be rejected now; null if there is capacity.
+    /// Returns the error response if there is no capacity for an append of this size, otherwise null.
     public @Nullable Response rejection(int payloadBytes) {
         return room.rejection(payloadBytes);
     }
 
-    /// The same for small records of the broker itself, see `PendingAppends.hasReserve`.
+    /// Like `rejection`, but for the broker's own small records, which may use the reserve; see
+    /// `PendingAppends.hasReserve`.
     public @Nullable Response rejectionWithReserve(int payloadBytes) {
         return room.rejectionWithReserve(payloadBytes);
     }
@@ -147,7 +148,7 @@ public final class MessageWriter {
         return appendReporting(queue, drafts, payloadBytes, _ -> waiter);
     }
 
-    /// The same, for a listener that will report where the messages were stored.
+    /// Like `append`, but creates the listener from the messages' locations, so that it can report them.
     public Stored appendReporting(
             QueueKey queue, List<MessageDraft> drafts, int payloadBytes, Function<Stored, AppendListener> waiter) {
         assert payloadBytes == payloadBytes(drafts) : payloadBytes + " is not " + payloadBytes(drafts);

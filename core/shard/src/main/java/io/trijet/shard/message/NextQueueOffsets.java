@@ -26,25 +26,26 @@ public final class NextQueueOffsets {
         prunedSize = minPrunedSize;
     }
 
-    /// A message above the safe end has this offset.
+    /// Records the offset of a message found above the safe end.
     public void saw(QueueKey queue, long queueOffset) {
         next.merge(queue, queueOffset + 1, Math::max);
     }
 
-    /// The offset of the queue's next message.
+    /// Returns the offset of the queue's next message.
     public long next(QueueKey queue) {
         var known = next.get(queue);
         return known == null ? index.maxOffset(queue) : known;
     }
 
-    /// `count` messages are appended to the queue from `next` on.
+    /// Records that `count` messages were appended to the queue, starting at `queueOffset`.
     void advance(QueueKey queue, long queueOffset, int count) {
         assert queueOffset == next(queue) : queue + " at " + queueOffset + ", expected " + next(queue);
         next.put(queue, queueOffset + count);
         if (next.size() > 2 * prunedSize) prune();
     }
 
-    /// What the index knows by now need not be known here: queues of deleted topics would stay for ever.
+    /// Removes the entries that the index has caught up with. Otherwise the queues of deleted topics would stay
+    /// forever.
     private void prune() {
         next.entrySet().removeIf(known -> index.maxOffset(known.getKey()) >= known.getValue());
         prunedSize = Math.max(minPrunedSize, next.size());

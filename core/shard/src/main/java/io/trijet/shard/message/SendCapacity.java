@@ -9,18 +9,18 @@ import io.trijet.shard.append.PendingAppends;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Checks capacity for one more message: limits how many wait to become safe, and checks that the disk has space.
+/// Checks capacity for one more message: limits how many wait to be committed, and checks that the disk has space.
 ///
 /// Owned by the shard's lane. `diskRejection` takes a number of bytes and returns why the disk cannot accept them; null
 /// if it can.
 public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String> diskRejection, Meter meter) {
-    /// Null if there is room for so many bytes.
+    /// Returns the error response if there is no capacity for a record of this size, otherwise null.
     @Nullable
     Response rejection(int bytes) {
         return pending.hasRoom(bytes) ? rejectionByDisk(bytes) : busy();
     }
 
-    /// The same for a record that may use the reserve of `pending`.
+    /// Like `rejection`, for a record that may use the reserve of `pending`.
     @Nullable
     Response rejectionWithReserve(int bytes) {
         return pending.hasReserve() ? rejectionByDisk(bytes) : busy();

@@ -56,12 +56,12 @@ public record ArrivedRequest(
                 submission);
     }
 
-    /// Empty for a request that came as a frame, and for the node's own.
+    /// Returns the version 5 client that sent the request; empty for remoting requests and the node's own.
     public Optional<Principal> principal() {
         return submission == null ? Optional.empty() : submission.principal();
     }
 
-    /// Which user it says it is of; null if it is not signed.
+    /// Returns the user name that the request claims, or null if it is not signed.
     public @Nullable String user() {
         return submission == null
                 ? fields.get(RequestSignature.ACCESS_KEY)
@@ -76,32 +76,35 @@ public record ArrivedRequest(
         return format.isOneWay();
     }
 
-    /// True if executing it twice has the same effect as once, so that it may be forwarded again when its outcome is
-    /// unknown. Only the first decision on a transaction counts.
+    /// Returns whether the request is idempotent, so that it may be forwarded again when its outcome is unknown.
+    /// This holds for transaction decisions, because only the first one counts.
     public boolean isRepeatable() {
         return content instanceof Request.EndTransaction;
     }
 
-    /// Whether another member forwarded it; that member may try the next leader if it is given back.
+    /// Returns whether another member forwarded the request. That member may try the next leader if the request is
+    /// returned unprocessed.
     public boolean isForwarded() {
         return connection instanceof RemoteClientConnection;
     }
 
-    /// True if it asks for messages, and so may wait although the node is idle.
+    /// Returns whether the request polls for messages, and so may wait even on an idle node.
     public boolean isPoll() {
         return content instanceof Request.Pull
                 || content instanceof Request.Pop
                 || content instanceof Request.Notification;
     }
 
-    /// How long it may wait for messages. A forwarded one is answered before the other member gives it up.
+    /// Returns how long the request may wait for messages. A forwarded request gets its response before the
+    /// forwarding member times out.
     public long maxHoldNanos(long limitNanos) {
         return isForwarded() ? Math.min(limitNanos, FORWARDED_HOLD_NANOS) : limitNanos;
     }
 
-    /// A long poll starts its request budget anew, because the time that it has waited for messages was no delay.
-    /// Otherwise the next leader could pop messages after this node has given the request up. A version 5 client's
-    /// pop keeps its end, which follows from the call's deadline. Any other request is returned as it is.
+    /// Returns a long poll with its request timeout restarted at `nowNanos`, because time spent waiting for
+    /// messages is not a delay. Otherwise the next leader could pop messages after this node has timed out. A
+    /// version 5 client's pop keeps its end time, which follows from the call's deadline. Other requests are
+    /// returned unchanged.
     public ArrivedRequest pollingFrom(long nowNanos) {
         boolean isLongPoll = switch (content) {
             case Request.Pop pop -> pop.pollMillis() > 0;
@@ -118,7 +121,7 @@ public record ArrivedRequest(
                 command, pop.after(waitedMillis), fields, body, format, connection, nowNanos, submission);
     }
 
-    /// The same with bytes of its own, to keep it.
+    /// Returns this request with its own copy of the body, so that it can be retained after the delivering call.
     public ArrivedRequest own() {
         if (submission != null) return this;
         // Even an empty view throws when it is copied after its buffer was freed.
@@ -130,43 +133,44 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, same, fields, other, format, connection, arrivedNanos, submission);
     }
 
-    /// The same with an equal content, a copy of these fields, and nothing else of its frame, which may be large.
+    /// Returns a copy with the equivalent content `equal` and a copy of the `kept` fields, and with no reference to
+    /// the original frame, which may be large.
     public ArrivedRequest reducedTo(Request equal, Fields kept) {
         var own =
                 kept.bytes() == 0 ? Fields.NONE : Fields.builder().addAll(kept).build();
         return new ArrivedRequest(command, equal, own, Response.NO_BODY, format, connection, arrivedNanos, submission);
     }
 
-    /// With more fields, which do not change what is asked.
+    /// Returns a copy with other header fields, which must not change the request's meaning.
     public ArrivedRequest withFields(Fields other) {
         return new ArrivedRequest(command, content, other, body, format, connection, arrivedNanos, submission);
     }
 
-    /// The same for somebody else, who waits for the answer.
+    /// Returns a two-way copy of the request whose response goes to another connection.
     public ArrivedRequest askedBy(Connection other) {
         return new ArrivedRequest(command, content, fields, body, format.twoWay(), other, arrivedNanos, submission);
     }
 
-    /// The same request of the same client, whose answer takes this way to it.
+    /// Returns a copy whose response reaches the same client through `path`.
     public ArrivedRequest answeredOver(Connection path) {
         return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos, submission);
     }
 
-    /// The same, submitted in another way.
+    /// Returns a copy with a different submission.
     public ArrivedRequest with(Submission other) {
         return new ArrivedRequest(command, content, fields, body, format, connection, arrivedNanos, other);
     }
 
-    /// The same after it was made to wait until `nanos`: it is `delayed`, and may take as long as one that arrives
-    /// then.
+    /// Returns a `delayed` copy of a request that was held until `nanos`. Its timeout starts at that time.
     public ArrivedRequest heldUntil(long nanos) {
         var delayed = delayed();
         return new ArrivedRequest(
                 command, delayed.content, delayed.fields, body, format, connection, nanos, submission);
     }
 
-    /// The same after later requests may have overtaken it: a pull no longer commits an offset, which could move its
-    /// group back. This changes `fields` as well as `content`, because a forwarded request travels as its fields.
+    /// Returns a copy that is safe to execute after later requests have overtaken it: a pull no longer commits an
+    /// offset, which could move its group back. Changes `fields` as well as `content`, because forwarding sends the
+    /// fields.
     public ArrivedRequest delayed() {
         if (!(content instanceof Request.Pull pull) || pull.commitOffset() < 0) return this;
         var changed = fieldsWithCommitOffset("-1")
@@ -176,7 +180,8 @@ public record ArrivedRequest(
                 command, pull.withoutProgress(), changed, body, format, connection, arrivedNanos, submission);
     }
 
-    /// With the fields that its sender signed, which `delayed` may have changed. Only to verify the signature again.
+    /// Returns a copy with the fields as the sender signed them, undoing `delayed`. Use it only to verify the
+    /// signature again.
     public ArrivedRequest asSigned() {
         var signed = content instanceof Request.Pull ? fields.get(SIGNED_COMMIT_OFFSET) : null;
         return signed == null ? this : withFields(fieldsWithCommitOffset(signed).build());
@@ -190,19 +195,19 @@ public record ArrivedRequest(
         return copy.add(COMMIT_OFFSET, offset);
     }
 
-    /// Answers at once, where nobody handles it.
+    /// Sends the response directly, for a request that does not reach a handler.
     public void answer(Result result) {
         if (submission != null) submission.reply().accept(result);
         else if (!isOneWay()) connection.push(new FrameWriter().response(format, ResultCodec.write(result)));
     }
 
-    /// Passes on the response of the member to which it was forwarded.
+    /// Relays the response from the member to which the request was forwarded.
     public void relay(MemorySegment frame, Limits limits) {
         if (submission == null) connection.push(frame);
         else answer(ResultCodec.read(content, frame, limits));
     }
 
-    /// `remark` is shown to users: say what is wrong and what to do.
+    /// Sends an error response. `remark` is shown to users, and should state the problem and the remedy.
     public void reject(int responseCode, String remark) {
         answer(Response.reject(responseCode, remark));
     }

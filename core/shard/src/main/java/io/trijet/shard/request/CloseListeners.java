@@ -4,7 +4,7 @@ package io.trijet.shard.request;
 import io.trijet.environment.Lane;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// The close listeners of a connection that is not a socket. Any thread.
+/// The close listeners of a connection that is not a socket. Thread-safe.
 public final class CloseListeners {
     private record Closing(Lane lane, Runnable task) {}
 

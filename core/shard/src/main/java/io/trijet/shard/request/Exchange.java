@@ -22,17 +22,17 @@ public final class Exchange {
     private final Consumer<ArrivedRequest> again;
     private final RequestGuard guard;
     private boolean answered;
-    /// The answer has left, or the request has gone elsewhere.
+    /// True once the response has been sent, or the request has been abandoned or rerouted.
     private boolean isComplete;
-    /// A step threw. Its handler may still hold the exchange: what it answers later is dropped.
+    /// True if a step threw. The handler may still hold the exchange; any later response is dropped.
     private boolean isFailed;
 
-    /// Null unless the request is accounted for there.
+    /// The account that the request's memory is charged to; null if none.
     private @Nullable RequestMemory memory;
-    /// Null unless the handler holds something for the response.
+    /// The task that releases the handler's resources when the exchange ends; null if none.
     private @Nullable Runnable whenEnded;
 
-    /// `again` asks this node the same once more.
+    /// Creates an exchange. `again` resubmits the request to this node.
     public Exchange(
             ArrivedRequest request, ResponseWriter answers, Consumer<ArrivedRequest> again, RequestGuard guard) {
         this.guard = guard;
@@ -41,15 +41,15 @@ public final class Exchange {
         this.again = again;
     }
 
-    /// Runs a step of this request. If it throws, the request is answered with an error (see `RequestGuard`), and the
-    /// result is false.
+    /// Runs a step of this request. If the step throws, sends an error response (see `RequestGuard`) and returns
+    /// false.
     public boolean guard(Runnable step) {
         boolean isDone = guard.run(request.command(), step);
         if (!isDone) fail();
         return isDone;
     }
 
-    /// Accounts for the request until it is answered, unless it is already.
+    /// Charges the request to `account` until the response is sent. Does nothing if it has already been sent.
     public void holdIn(RequestMemory account) {
         if (answered) return;
         memory = account;
@@ -84,21 +84,21 @@ public final class Exchange {
         answered = true;
     }
 
-    /// Sends the answer; what one pass of the lane answers on a connection leaves together.
+    /// Sends the response. All responses on a connection during one pass of the lane are flushed together.
     public void answer(Result result) {
         if (markAnswered() && !request.isOneWay()) answers.send(request, result);
         isComplete = true;
     }
 
-    /// Sends an answer whose body is stored bytes, back to back. Takes over the views and closes them when
-    /// their bytes have left.
+    /// Sends a response whose body is the concatenation of the log views. Takes ownership of the views, and closes
+    /// them once their bytes are sent.
     public void answer(Response response, List<LogView> body) {
         if (markAnswered() && !request.isOneWay()) answers.send(request, response, body);
         else body.forEach(LogView::close);
         isComplete = true;
     }
 
-    /// `remark` is shown to users: say what is wrong and what to do.
+    /// Sends an error response. `remark` is shown to users, and should state the problem and the remedy.
     public void reject(int responseCode, String remark) {
         answer(Response.reject(responseCode, remark));
     }
@@ -109,7 +109,7 @@ public final class Exchange {
         return fault.isPresent();
     }
 
-    /// The outcome is unknown: closes the connection, so that the client asks elsewhere.
+    /// Ends a request whose outcome is unknown by closing the connection, so that the client retries elsewhere.
     public void abandon(String why) {
         if (markAnswered() && !request.isOneWay()) connection().close(why);
         isComplete = true;
@@ -122,8 +122,8 @@ public final class Exchange {
         isComplete = true;
     }
 
-    /// Ends an exchange that stored something which counts even if it is not safe yet; `answer` sends that
-    /// response. `whenLost` is the reason to give if the outcome is unknown.
+    /// Ends an exchange whose write counts as successful once stored, even if it is not yet committed; `answer`
+    /// sends that response. If the outcome is unknown, closes the connection with the reason `whenLost`.
     public void endStored(AppendOutcome outcome, String whenLost, Runnable answer) {
         switch (outcome) {
             case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);
@@ -144,12 +144,12 @@ public final class Exchange {
         return request.connection();
     }
 
-    /// The bytes of its body are valid during the handler's call only.
+    /// Returns the request. Its body is valid only during the handler's call.
     public ArrivedRequest request() {
         return request;
     }
 
-    /// False if the request has failed, and was answered then.
+    /// Marks the exchange as having a response. Returns false if it has already failed with an error response.
     private boolean markAnswered() {
         if (isFailed) return false;
         assert !answered : "answered twice: " + request.command() + " of " + request.remote();

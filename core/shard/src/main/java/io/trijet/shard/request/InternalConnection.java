@@ -62,7 +62,7 @@ public final class InternalConnection implements Connection {
         whenKnown.accept(answer);
     }
 
-    /// It ends with its answer.
+    /// Registers a close listener. This connection closes when its single response arrives.
     @Override
     public void onClosed(Lane target, Runnable whenClosed) {
         closings.add(target, whenClosed);

@@ -4,7 +4,7 @@ package io.trijet.shard.request;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Limits the number and total size of requests that wait on a node. Any thread.
+/// Limits the number and total size of requests that wait on a node. Thread-safe.
 public final class PendingRequestLimit {
     private final String what;
     private final int maxCount;
@@ -12,19 +12,20 @@ public final class PendingRequestLimit {
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
-    /// `what` is the name of the limit: `max-<what>` and `max-<what>-bytes`.
+    /// Creates a limit. `what` forms its names in error messages: `max-<what>` and `max-<what>-bytes`.
     public PendingRequestLimit(String what, int maxCount, long maxBytes) {
         this.what = what;
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
     }
 
-    /// A separate limit with the same name and bounds.
+    /// Returns a new, independent limit with the same name and bounds.
     PendingRequestLimit emptyCopy() {
         return new PendingRequestLimit(what, maxCount, maxBytes);
     }
 
-    /// False if one more of this size would pass a bound: nothing is taken then. One alone always fits.
+    /// Acquires capacity for a request of this size, or returns false if that would exceed a bound. Always succeeds
+    /// if no other request is waiting.
     public boolean take(long size) {
         int others = count.getAndIncrement();
         long before = bytes.getAndAdd(size);
@@ -33,7 +34,7 @@ public final class PendingRequestLimit {
         return false;
     }
 
-    /// What was taken is free again.
+    /// Releases the capacity acquired for a request of this size.
     public void give(long size) {
         count.decrementAndGet();
         bytes.addAndGet(-size);
@@ -43,9 +44,9 @@ public final class PendingRequestLimit {
         return count.get();
     }
 
-    /// Why the connection of one that finds no room is closed: an answer would be the last word for an
-    /// asynchronous sender, a closed connection sends every sender to another node (RocketMQ:
-    /// `MQClientAPIImpl.onExceptionImpl`).
+    /// Returns the reason for closing the connection of a request that exceeds the limit. An asynchronous sender
+    /// treats an error response as final, whereas a closed connection makes every sender retry on another node
+    /// (RocketMQ: `MQClientAPIImpl.onExceptionImpl`).
     public String rejection() {
         return "too many requests are waiting: max-" + what + " = " + maxCount + ", max-" + what + "-bytes = "
                 + maxBytes;

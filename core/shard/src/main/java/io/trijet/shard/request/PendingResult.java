@@ -7,7 +7,7 @@ import io.trijet.protocol.Result;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// The connection and the reply of one submitted request. Any thread.
+/// The connection and the reply of one submitted request. Thread-safe.
 ///
 /// The listener receives one result, on the responding thread: `Unknown` if the connection is closed first.
 public final class PendingResult implements ValueConnection, Consumer<Result> {
@@ -28,7 +28,8 @@ public final class PendingResult implements ValueConnection, Consumer<Result> {
         listener.accept(result);
     }
 
-    /// The sender has gone, so the request need not wait any longer. A result that is under way still arrives.
+    /// Signals that the sender has disconnected, so that the request can stop waiting. A result in flight is still
+    /// delivered.
     public void hangUp() {
         closings.end();
     }

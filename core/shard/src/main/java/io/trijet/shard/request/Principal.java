@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// signature of its call, and `connection` the endpoint of the network connection on which the call arrived.
 public record Principal(
         String clientId, Language language, String release, Optional<SignedText> proof, CloseListeners connection) {
-    /// The user that it claims to be; null if its call is not signed.
+    /// Returns the user name that the client claims, or null if its call is not signed.
     public @Nullable String user() {
         return proof.map(SignedText::user).orElse(null);
     }

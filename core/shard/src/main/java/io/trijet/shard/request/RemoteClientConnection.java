@@ -5,6 +5,6 @@ import io.trijet.environment.Connection;
 
 /// Represents a client of another member, which forwarded one of its requests.
 public interface RemoteClientConnection extends Connection {
-    /// The request was not and will not be executed here.
+    /// Notifies the forwarding member that the request was not and will not be executed here.
     void giveBack();
 }

@@ -26,7 +26,7 @@ public final class RequestFrames {
         meter = environment.meter();
     }
 
-    /// Empty for an unknown or malformed request, which is then rejected.
+    /// Decodes a request. If it is unknown or malformed, rejects it and returns empty.
     public Optional<ArrivedRequest> read(Frame frame, Connection connection) {
         var command = Command.of(frame.code());
         if (command.isEmpty()) {
@@ -60,7 +60,7 @@ public final class RequestFrames {
         if (!frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, Response.reject(code, why)));
     }
 
-    /// As its sender wrote it, or would have.
+    /// Encodes a request as the frame that its sender wrote, or that a remoting client would have written.
     public static Frame write(ArrivedRequest request) {
         if (request.submission() != null)
             return request.submission()

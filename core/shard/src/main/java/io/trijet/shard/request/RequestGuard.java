@@ -15,32 +15,35 @@ import java.util.function.LongSupplier;
 /// the state intact. Any other failure still stops the node: one during or after an append, an I/O error, and an
 /// `Error` other than a failed assertion or a stack overflow.
 public final class RequestGuard {
-    /// The answer to a request that failed.
+    /// The response to a request whose handler threw.
     public static final Response FAILED =
             Response.reject(ResponseCode.SYSTEM_ERROR, "internal error; see the broker's log");
 
     private final Lane lane;
     private final LongSupplier appendCount;
 
-    /// For the steps on a shard's lane. `appendCount` counts the appends that the shard has begun.
+    /// Creates a guard for steps on a shard's lane. `appendCount` supplies the number of appends that the shard has
+    /// started.
     public RequestGuard(Lane lane, LongSupplier appendCount) {
         this.lane = lane;
         this.appendCount = appendCount;
     }
 
-    /// For steps that append only through a shard, which has a guard of its own. Any thread.
+    /// Returns a thread-safe guard for steps that append only through a shard, which has its own guard.
     public static RequestGuard outsideShards(Lane lane) {
         return new RequestGuard(lane, () -> 0);
     }
 
-    /// Runs the steps of one request at once, on the caller's thread, and `whenFailed` after a step that threw.
+    /// Returns an executor that runs a request's steps immediately on the caller's thread, and runs `whenFailed`
+    /// after a step that throws.
     public Executor stepsOf(Object request, Runnable whenFailed) {
         return step -> {
             if (!run(request, step)) whenFailed.run();
         };
     }
 
-    /// False if the step threw: then the caller answers the request. `request` names it in the log.
+    /// Runs a step. Returns false if it threw, in which case the caller must send the response. `request`
+    /// identifies the request in the error log.
     public boolean run(Object request, Runnable step) {
         long before = appendCount.getAsLong();
         try {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The handlers by kind of request. Filled while a shard is assembled, then only read.
 public final class RequestHandlers {
     private final Map<Class<?>, RequestHandler<?>> byRequest = new HashMap<>();
-    /// An answer to nothing we asked is dropped.
+    /// The listener for clients' responses. By default they are unsolicited, and are dropped.
     private BiConsumer<Frame, Connection> responses = (_, _) -> {};
     private Function<ArrivedRequest, Optional<Response>> guard = _ -> Optional.empty();
 
@@ -29,7 +29,8 @@ public final class RequestHandlers {
         responses = listener;
     }
 
-    /// Says why a request is not handled, whichever node let it in. One guard.
+    /// Sets the single check that can reject a request before it is handled, regardless of the node through which
+    /// it entered.
     public void guard(Function<ArrivedRequest, Optional<Response>> rejection) {
         guard = rejection;
     }
@@ -51,7 +52,8 @@ public final class RequestHandlers {
                     "request code " + exchange.request().command().code() + " is not supported here");
     }
 
-    /// `on` is the only way in, and it pairs a class with a handler of that class.
+    /// Returns the request's handler, or null. The cast is safe because only `on` adds entries, and it pairs a
+    /// class with a handler of that class.
     @SuppressWarnings("unchecked")
     private @Nullable RequestHandler<Object> of(Object request) {
         return (RequestHandler<Object>) byRequest.get(request.getClass());

@@ -13,19 +13,21 @@ import io.trijet.protocol.RequestCode;
 ///
 /// Each `hold` is followed by one `release` of the same request. Thread-safe.
 public final class RequestMemory {
-    /// The objects of a request and of its pending response, without their texts.
+    /// The heap size of the objects of a request and its pending response, excluding strings.
     private static final int OBJECT_BYTES = 640;
 
-    /// An entry of a gRPC acknowledgement and its result, which are kept even if the call is cancelled.
+    /// The heap size of one gRPC acknowledgement entry and its result, which are retained even if the call is
+    /// cancelled.
     private static final int ACK_ENTRY_BYTES = 448;
-    /// Requests up to this size, other than sends, are admitted at the budget: most of them free memory.
+    /// The size up to which requests other than sends are admitted even when the budget is exhausted, because most
+    /// of them free memory.
     private static final int SMALL_BYTES = 4 << 10;
 
-    /// The same for heartbeats and lock renewals, without which a consumer loses its queues, and for batches of
-    /// acknowledgements.
+    /// The size up to which heartbeats, lock renewals and acknowledgement batches are always admitted. Without the
+    /// first two, a consumer loses its queues.
     private static final int RENEWAL_BYTES = 128 << 10;
 
-    /// A component that holds less admits anything, so that other users of the share cannot stop it.
+    /// The usage below which a component admits every request, so that other users of the share cannot starve it.
     private static final int GUARANTEED_BYTES = 128 << 10;
 
     private final MemoryAccount account;
@@ -50,7 +52,8 @@ public final class RequestMemory {
             case Request.Send _ -> 0;
             case ConsumerRequest.SendHeartbeat _, ConsumerRequest.LockQueues _, Request.AcknowledgeBatch _ ->
                 RENEWAL_BYTES;
-            // A lost transaction check still counts. Its leader limits their rate, and nothing keeps them waiting.
+            // A dropped transaction check would still count as an attempt. The leader limits the rate of checks,
+            // and they never wait.
             case PushToClient call when call.push().code() == RequestCode.CHECK_TRANSACTION_STATE -> Integer.MAX_VALUE;
             default -> SMALL_BYTES;
         };
@@ -75,7 +78,8 @@ public final class RequestMemory {
                     .requestEnded(headBytes(request) + request.body().byteSize());
     }
 
-    /// A body in a socket's buffer is not kept, but a batch keeps 8 bytes for each message of at least 22.
+    /// Returns the heap that a request retains. A send's body in a socket buffer is not retained, but a batch
+    /// retains 8 bytes per message, and a message has at least 22 bytes.
     private static long heapBytes(ArrivedRequest request) {
         var body = request.body();
         if (!body.isNative() || !(request.content() instanceof Request.Send send))
@@ -89,7 +93,8 @@ public final class RequestMemory {
                 : 0;
     }
 
-    /// Fields are kept both encoded and decoded.
+    /// Returns the heap size of a request without its body. Fields count twice, because they are kept both encoded
+    /// and decoded.
     public static long headBytes(ArrivedRequest request) {
         return OBJECT_BYTES + 2L * request.fields().bytes();
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /// The capacity for requests that wait: a configured limit together with the memory budget. Thread-safe.
 ///
-/// Polls are many and wait for long. They have an equal limit of their own and use the share for polls, so that they
-/// leave room for sends.
+/// Polls are numerous and long-lived. They have a separate limit of the same size and use the `POLLS` memory share, so
+/// that they leave capacity for sends.
 public final class RequestRoom {
     private record Part(PendingRequestLimit limit, RequestMemory memory) {}
 
@@ -20,12 +20,13 @@ public final class RequestRoom {
         others = new Part(limit, new RequestMemory(budget));
     }
 
-    /// The limit of requests other than polls, for those whose memory their `Exchange` accounts for.
+    /// Returns the limit for non-poll requests, for callers whose `Exchange` already accounts for the memory.
     public PendingRequestLimit limit() {
         return others.limit;
     }
 
-    /// Takes room for a request that uses `bytes` of the limit, or returns why there is none.
+    /// Acquires capacity for a request that uses `bytes` of the limit. Returns an error message on failure,
+    /// otherwise empty.
     public Optional<String> take(ArrivedRequest request, long bytes) {
         var part = partOf(request);
         if (!part.memory.admits(request)) return Optional.of(part.memory.reject());
@@ -34,7 +35,7 @@ public final class RequestRoom {
         return Optional.empty();
     }
 
-    /// Frees what `take` took for the same arguments.
+    /// Releases the capacity that `take` acquired for the same arguments.
     public void give(ArrivedRequest request, long bytes) {
         var part = partOf(request);
         part.limit.give(bytes);

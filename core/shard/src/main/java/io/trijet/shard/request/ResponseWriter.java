@@ -32,7 +32,7 @@ public final class ResponseWriter {
     void send(ArrivedRequest request, Response response, List<LogView> body) {
         long bytes = 0;
         for (var view : body) bytes += view.bytes().byteSize();
-        // The answer to a forwarded request is one message between members.
+        // The response to a forwarded request must be a single inter-node message.
         if (bytes <= copiedBodyBytes || request.isForwarded()) copy(request, response, body, (int) bytes);
         else pass(request, response, body, bytes);
     }

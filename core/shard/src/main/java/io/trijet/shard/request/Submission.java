@@ -15,8 +15,8 @@ public record Submission(Optional<Principal> principal, Optional<RequestSignatur
         return new Submission(principal, key, other);
     }
 
-    /// With the user's name, as a remoting client sends it. A request without a body is signed as well: it may wait at
-    /// the leader, which then verifies that its user still exists.
+    /// Returns the frame with the user's name added, as a remoting client sends it. A request without a body is
+    /// also signed: it may wait at the leader, which then verifies that its user still exists.
     Frame identify(Frame frame) {
         var user = principal.map(Principal::user);
         if (user.isEmpty()) return frame;

@@ -23,7 +23,7 @@ final class AccessCodec {
         return new User(in.text(), in.text(), in.bool(), in.bool());
     }
 
-    /// A user, then the former secret.
+    /// Writes a user, followed by its previous secret and the rotation's timestamps.
     static void rotatedUser(StateWriter out, User user, SecretRotation rotation) {
         user(out, user);
         out.text(rotation.formerSealed()).int64(rotation.untilMillis());

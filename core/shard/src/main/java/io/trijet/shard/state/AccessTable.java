@@ -35,7 +35,7 @@ public final class AccessTable {
         this.superCount = superCount;
     }
 
-    /// Sorted by name.
+    /// Returns all users, sorted by name.
     public Collection<User> users() {
         return users.values();
     }
@@ -49,12 +49,12 @@ public final class AccessTable {
         return user != null && user.isSuper() ? superCount - 1 : superCount;
     }
 
-    /// Those of users and roles that have policies, sorted by user.
+    /// Returns the ACLs of all users and roles that have policies, sorted by name.
     public Collection<Acl> acls() {
         return acls.values();
     }
 
-    /// Those of users that have any, sorted by user.
+    /// Returns the role assignments of all users that have roles, sorted by user.
     public Collection<RolesOfUser> roles() {
         return roles.values();
     }
@@ -63,19 +63,19 @@ public final class AccessTable {
         return users.get(name);
     }
 
-    /// The user's own policies; none for a user without any.
+    /// Returns the user's own policies, or an empty ACL if there are none.
     public Acl acl(String user) {
         var acl = acls.get(user);
         return acl == null ? Acl.none(user) : acl;
     }
 
-    /// The user's own policies together with those of its roles.
+    /// Returns the user's own policies combined with those of its roles.
     public Acl effectiveAcl(String user) {
         var own = acl(user);
         return roles.get(user) == null ? own : own.and(aclsOfRoles(user));
     }
 
-    /// The policies of each role that the user has; none of a role without any.
+    /// Returns the ACLs of the user's roles, omitting roles without policies.
     public List<Acl> aclsOfRoles(String user) {
         return roles(user).stream()
                 .map(role -> acl(RoleName.asUser(role)))
@@ -83,13 +83,13 @@ public final class AccessTable {
                 .toList();
     }
 
-    /// Names of the user's roles.
+    /// Returns the names of the user's roles.
     public List<String> roles(String user) {
         var given = roles.get(user);
         return given == null ? List.of() : given.roles();
     }
 
-    /// Roles that have policies: others do not exist.
+    /// Returns the names of all roles. A role exists only while it has policies.
     public SortedSet<String> allRoles() {
         var names = new TreeSet<String>();
         for (var subject : acls.map().tailMap(RoleName.asUser("")).keySet()) {
@@ -108,7 +108,7 @@ public final class AccessTable {
                 users.with(user.name(), user), acls, roles, superCountWithout(user.name()) + (user.isSuper() ? 1 : 0));
     }
 
-    /// What is not about a secret that is rotated now changes nothing.
+    /// Returns a table with these uses of secrets recorded. Ignores users that have no secret rotation in progress.
     AccessTable after(Iterable<SecretUse> uses) {
         var changed = users;
         for (var use : uses) {
@@ -120,12 +120,12 @@ public final class AccessTable {
         return new AccessTable(changed, acls, roles, superCount);
     }
 
-    /// A user goes with its policies and roles.
+    /// Returns a table without the user, its policies and its role assignments.
     AccessTable without(String user) {
         return new AccessTable(users.without(user), acls.without(user), roles.without(user), superCountWithout(user));
     }
 
-    /// Without entries: the user has no policies any more.
+    /// Returns a table with the user's policies replaced. An empty ACL removes them.
     AccessTable with(Acl acl) {
         return new AccessTable(
                 users, acl.isEmpty() ? acls.without(acl.user()) : acls.with(acl.user(), acl), roles, superCount);

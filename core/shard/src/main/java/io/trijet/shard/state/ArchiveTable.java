@@ -3,7 +3,7 @@ package io.trijet.shard.state;
 
 import io.trijet.storage.kept.ArchivedFile;
 
-/// What a shard has in the archive: the `files` that it reads from there, keyed by end position, and the `released`
+/// A shard's contents in the archive: the `files` that it reads from there, keyed by end position, and the `released`
 /// objects that it no longer needs, or does not need yet, with their release time. Immutable.
 ///
 /// Only a released object is ever deleted, so this table is the proof that an object may be deleted.

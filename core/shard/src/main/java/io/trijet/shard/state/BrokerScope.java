@@ -7,10 +7,10 @@ import java.util.List;
 /// The shards to which a request about topics or subscription groups applies: the one that it names, or all shards if
 /// it names none, as requests between nodes do.
 public record BrokerScope(List<String> names, boolean isAll) {
-    /// The field with the broker name that a request was asked of (RocketMQ: `RpcRequestHeader`).
+    /// The header field that holds a request's target broker name (RocketMQ: `RpcRequestHeader`).
     private static final String FIELD = "bname";
 
-    /// `brokers` are all of the cluster.
+    /// Returns the scope of a request. `brokers` lists all broker names of the cluster.
     public static BrokerScope of(Exchange exchange, List<String> brokers) {
         int number = exchange.request().fields().indexOf(FIELD, brokers);
         return number < 0 || brokers.size() == 1
@@ -18,12 +18,13 @@ public record BrokerScope(List<String> names, boolean isAll) {
                 : new BrokerScope(List.of(brokers.get(number)), false);
     }
 
-    /// The catalog as it is there: as a whole if all broker names are meant.
+    /// Returns the catalog's view for the single broker name in scope, or the whole catalog if the scope has
+    /// several.
     public Catalog view(Catalog catalog) {
         return names.size() == 1 ? catalog.of(names.getFirst()) : catalog;
     }
 
-    /// Whether this broker name is among them.
+    /// Returns whether the broker name is in scope.
     public boolean contains(String broker) {
         return names.contains(broker);
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// costs almost nothing. `after` is total and deterministic: the same changes in the same order produce the same state
 /// on every member, byte for byte in `StateSnapshot`. The built-in topics of every broker are in `Topics`, not here.
 public final class BrokerState {
-    /// The namespace of key values that has the broker names which an operator closed to producers.
+    /// The key-value namespace that lists the broker names which an operator has closed to producers.
     public static final String CLOSED_BROKERS = "TRIJET_CLOSED_BROKERS";
 
     private final Catalog catalog;
@@ -31,7 +31,7 @@ public final class BrokerState {
     private final ClusterSettings cluster;
     private final ArchiveTable archive;
 
-    /// That of an empty log.
+    /// Creates the state of an empty log.
     public BrokerState() {
         this(new StateDraft());
     }
@@ -60,25 +60,25 @@ public final class BrokerState {
         return draft;
     }
 
-    /// The state that the change makes of this one.
+    /// Returns the state that results from applying the change.
     public BrokerState after(StateChange change) {
         var draft = draft();
         draft.apply(change);
         return new BrokerState(draft);
     }
 
-    /// Topics, subscription groups, users and settings.
+    /// Returns the catalog of topics, subscription groups, users and settings.
     public Catalog catalog() {
         return catalog;
     }
 
-    /// The queue offset that the group wants next, if it ever said so. Commits that are being gathered are not in
-    /// it: ask `StateMachine.offset`.
+    /// Returns the group's consumer offset in the queue, or empty if it has none. Excludes commits that are still
+    /// being batched; `StateMachine.offset` includes them.
     public OptionalLong offset(String group, QueueKey queue) {
         return optional(offsets.committed().get(group, queue));
     }
 
-    /// A reset that no consumer of the group has confirmed.
+    /// Returns the target offset of a reset that no consumer of the group has confirmed yet, if any.
     public OptionalLong pendingReset(String group, QueueKey queue) {
         return optional(offsets.resets().get(group, queue));
     }
@@ -87,67 +87,68 @@ public final class BrokerState {
         return offsets.resets().of(group).subMap(new QueueKey(topic, 0), new QueueKey(topic, Integer.MAX_VALUE));
     }
 
-    /// Groups that have a pending reset, sorted.
+    /// Returns the groups that have a pending offset reset, sorted.
     public Collection<String> groupsWithResets() {
         return offsets.resets().names();
     }
 
-    /// How many queues the topic had on each shard when the group started to consume it here, if that was recorded.
+    /// Returns the topic's queue count on each shard at the time when the group started consuming it on this shard,
+    /// if recorded.
     public Optional<List<Integer>> queueCountsAtStart(String group, String topic) {
         return Optional.ofNullable(offsets.starts().get(group, topic));
     }
 
-    /// The groups for which that was recorded.
+    /// Returns the groups for which a start of consumption is recorded.
     public Collection<String> startedGroups() {
         return offsets.starts().names();
     }
 
-    /// The group's topics for which that was recorded.
+    /// Returns the topics for which the group's start of consumption is recorded.
     public Collection<String> startedTopics(String group) {
         return offsets.starts().of(group).keySet();
     }
 
-    /// The number of groups and topics for which that was recorded.
+    /// Returns the number of group and topic pairs for which a start of consumption is recorded.
     public int startCount() {
         return offsets.starts().size();
     }
 
-    /// All offsets of a group, by queue.
+    /// Returns all offsets of a group, by queue.
     public SortedMap<QueueKey, Long> offsetsOf(String group) {
         return offsets.committed().of(group);
     }
 
-    /// Groups that have an offset anywhere, sorted.
+    /// Returns the groups that have an offset in any queue, sorted.
     public Collection<String> groupsWithOffsets() {
         return offsets.committed().names();
     }
 
-    /// The client that owns a queue for ordered consumption, or null.
+    /// Returns the client that has locked the queue for ordered consumption, or null.
     public @Nullable String lockOwner(String group, QueueKey queue) {
         return locks.get(group, queue);
     }
 
-    /// Those that the consumer group's members have locked.
+    /// Returns the queues that the group's consumers have locked.
     public Collection<QueueKey> lockedQueues(String group) {
         return locks.of(group).keySet();
     }
 
-    /// What the group popped from the queue and did not acknowledge.
+    /// Returns the messages that the group has popped from the queue and not acknowledged.
     public QueueDeliveries deliveries(String group, QueueKey queue) {
         return deliveries.of(group, queue);
     }
 
-    /// The same for all queues of the group that have any.
+    /// Returns the group's unacknowledged deliveries by queue, omitting queues without any.
     public SortedMap<QueueKey, QueueDeliveries> deliveriesOf(String group) {
         return deliveries.of(group);
     }
 
-    /// Messages that all groups popped and did not acknowledge.
+    /// Returns the number of popped and unacknowledged messages of all groups.
     public long invisibleCount() {
         return deliveries.messages();
     }
 
-    /// The totals of dropped messages, by group, topic and reason.
+    /// Returns the totals of dropped messages, by group, topic and reason.
     public Collection<Drop> drops() {
         return drops.totals().values();
     }
@@ -164,12 +165,12 @@ public final class BrokerState {
         return keyValues.size();
     }
 
-    /// The cluster's feature level. Only the first shard's state has it.
+    /// Returns the cluster's feature level, which only the first shard's state records.
     public int level() {
         return cluster.level();
     }
 
-    /// The nodes of the cluster with this id. Only the first shard's state has them.
+    /// Returns the node list recorded for this cluster id, or `AS_FORMED`. Only the first shard's state records it.
     public NodeList nodes(String clusterId) {
         return cluster.nodes().clusterId().equals(clusterId) ? cluster.nodes().list() : NodeList.AS_FORMED;
     }
@@ -178,27 +179,27 @@ public final class BrokerState {
         return cluster.nodes();
     }
 
-    /// The files of kept messages that the archive has, by where they end: each begins after the one before, too.
+    /// Returns the archived files, keyed by end position. Their start positions are in the same order.
     public SortedMap<Long, ArchivedFile> archived() {
         return archive.files().map();
     }
 
-    /// Objects of the archive that may be deleted after the grace period, with the time of their release.
+    /// Returns the archive objects that may be deleted after the grace period, with their release times.
     public SortedMap<String, Long> releasedObjects() {
         return archive.released().map();
     }
 
-    /// Consumer offsets of all groups in all queues.
+    /// Returns the number of consumer offsets of all groups.
     public int offsetCount() {
         return offsets.committed().size();
     }
 
-    /// Locked queues of all groups.
+    /// Returns the number of queue locks of all groups.
     public int lockCount() {
         return locks.size();
     }
 
-    /// The heap that this state takes, and that it can come to without new work.
+    /// Returns the heap size of this state, including the growth that is possible without admitting new work.
     public long bytes() {
         return catalogBytes()
                 + offsets.bytes()
@@ -208,19 +209,19 @@ public final class BrokerState {
                 + archive.bytes();
     }
 
-    /// The part of `bytes` that every replica holds already.
+    /// Returns the part of `bytes` that is already allocated on every replica.
     public long heldBytes() {
         return bytes()
                 - (deliveries.messages() - deliveries.count()) * StateSizes.DELIVERY
                 - (long) locks.size() * StateSizes.LOCK_RENEWAL;
     }
 
-    /// The part of `bytes` for the catalog and the key values.
+    /// Returns the heap size of the catalog and the key-value entries.
     long catalogBytes() {
         return catalog.bytes() + keyValues.bytes();
     }
 
-    /// The part of `bytes` for the group's unacknowledged messages.
+    /// Returns the heap size of the group's unacknowledged deliveries.
     long deliveryBytes(String group) {
         return deliveries.byGroup().sized(group).bytes();
     }
@@ -249,7 +250,7 @@ public final class BrokerState {
         return keyValues;
     }
 
-    /// Versions are part of the state: equal on all members.
+    /// Returns a copy with these catalog versions. Versions are replicated state, and equal on all members.
     BrokerState withVersions(long topicsVersion, long groupsVersion) {
         var draft = draft();
         draft.catalog = catalog.withVersions(topicsVersion, groupsVersion);

@@ -24,12 +24,12 @@ public record Catalog(
     static final Catalog EMPTY =
             new Catalog(ConfigTable.empty(), ConfigTable.empty(), AccessTable.EMPTY, SettingsTable.EMPTY, WHOLE);
 
-    /// As this broker name has it.
+    /// Returns the view of this catalog for one broker name.
     public Catalog of(String brokerName) {
         return new Catalog(topicTable, groupTable, access, settings, brokerName);
     }
 
-    /// As all broker names together have it.
+    /// Returns the cluster-wide view, which combines all broker names.
     public Catalog whole() {
         return of(WHOLE);
     }
@@ -38,17 +38,18 @@ public record Catalog(
         return broker.isEmpty() ? topicTable.anywhere(name) : topicTable.on(broker, name);
     }
 
-    /// Sorted by name.
+    /// Returns the topics in this view, sorted by name.
     public Collection<TopicConfig> topics() {
         return broker.isEmpty() ? topicTable.allAnywhere() : topicTable.allOn(broker);
     }
 
-    /// What each of these broker names has; nothing for those that do not have the topic.
+    /// Returns the topic's config on each of the broker names, omitting those that lack the topic.
     public SortedMap<String, TopicConfig> topicOnEach(Collection<String> brokerNames, String name) {
         return topicTable.onEach(brokerNames, name);
     }
 
-    /// The config for the log that gives the topic to each of all `brokers` that lacks it.
+    /// Returns the config to log in order to create the topic on every broker name that lacks it. `brokers` lists
+    /// all broker names.
     public TopicConfig everywhere(Collection<String> brokers, TopicConfig topic) {
         return topicTable.everywhere(brokers, topic);
     }
@@ -57,27 +58,28 @@ public record Catalog(
         return broker.isEmpty() ? groupTable.anywhere(name) : groupTable.on(broker, name);
     }
 
-    /// Sorted by name.
+    /// Returns the subscription groups in this view, sorted by name.
     public Collection<GroupConfig> groups() {
         return broker.isEmpty() ? groupTable.allAnywhere() : groupTable.allOn(broker);
     }
 
-    /// What each of these broker names has; nothing for those that do not have the group.
+    /// Returns the group's config on each of the broker names, omitting those that lack the group.
     public SortedMap<String, GroupConfig> groupOnEach(Collection<String> brokerNames, String name) {
         return groupTable.onEach(brokerNames, name);
     }
 
-    /// The config for the log that gives the group to each of all `brokers` that lacks it.
+    /// Returns the config to log in order to create the group on every broker name that lacks it. `brokers` lists
+    /// all broker names.
     public GroupConfig everywhere(Collection<String> brokers, GroupConfig group) {
         return groupTable.everywhere(brokers, group);
     }
 
-    /// Of the whole cluster.
+    /// Returns the number of topics in the whole cluster.
     public int topicCount() {
         return topicTable.stored().size();
     }
 
-    /// Of the whole cluster.
+    /// Returns the number of subscription groups in the whole cluster.
     public int groupCount() {
         return groupTable.stored().size();
     }
@@ -90,7 +92,8 @@ public record Catalog(
         return groupTable.version();
     }
 
-    /// True if it is the same, as long as both are of one log that was not cut between them.
+    /// Returns whether both catalogs have the same versions. This implies equal content if they come from the same
+    /// log, with no truncation in between.
     public boolean hasVersionsOf(Catalog other) {
         return topicsVersion() == other.topicsVersion()
                 && groupsVersion() == other.groupsVersion()

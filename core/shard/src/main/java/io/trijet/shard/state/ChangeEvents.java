@@ -72,7 +72,7 @@ public record ChangeEvents(NodeEvents events) {
         }
     }
 
-    /// Of a change of settings.
+    /// Returns the event text for a change of settings.
     public static String text(String scope, Map<String, String> set, List<String> removed) {
         return Stream.concat(
                         set.entrySet().stream().map(each -> each.getKey() + " = " + each.getValue()),

@@ -41,7 +41,8 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 version);
     }
 
-    /// Without it, or without it on the one broker name that is marked.
+    /// Returns a table without the entry. If the entry marks one broker name for deletion, it is removed only from
+    /// that broker name.
     ConfigTable<C> without(String name) {
         var each = apart.get(name);
         var left = each == null ? null : each.withoutLeaving();
@@ -54,7 +55,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return new ConfigTable<>(stored, apart, newVersion);
     }
 
-    /// As the first broker name has it that has it; null if none does.
+    /// Returns the entry's config on the first broker name that has it, or null if none does.
     @Nullable
     C anywhere(String name) {
         var each = apart.get(name);
@@ -67,7 +68,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return each == null ? stored.get(name) : each.on(broker);
     }
 
-    /// For each of these broker names that has it.
+    /// Returns the entry's config on each of the broker names, omitting those that lack it.
     public SortedMap<String, C> onEach(Collection<String> brokers, String name) {
         var found = new TreeMap<String, C>();
         for (var broker : brokers) {
@@ -77,14 +78,15 @@ public record ConfigTable<C extends NamedConfig<C>>(
         return found;
     }
 
-    /// The config for the log by which each of these broker names has it: this one if it had none.
+    /// Returns the config to log so that all `brokers` have the entry. Those that lack it get `config`; the others
+    /// keep theirs.
     C everywhere(Collection<String> brokers, C config) {
         var each = onEach(brokers, config.name());
         for (var broker : brokers) each.putIfAbsent(broker, config);
         return PerBroker.join(brokers, each).orElseThrow();
     }
 
-    /// By name.
+    /// Returns the entries that exist on any broker name, sorted by name.
     Collection<C> allAnywhere() {
         if (apart.isEmpty()) return stored.values();
         return stored.map().keySet().stream()
@@ -93,7 +95,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 .toList();
     }
 
-    /// By name.
+    /// Returns the entries on one broker name, sorted by name.
     Collection<C> allOn(String broker) {
         if (apart.isEmpty()) return stored.values();
         return stored.map().keySet().stream()
@@ -102,7 +104,7 @@ public record ConfigTable<C extends NamedConfig<C>>(
                 .toList();
     }
 
-    /// Those that a deletion was announced for and not completed.
+    /// Returns the names of the entries whose deletion from one broker name was started but not completed.
     public List<String> leaving() {
         return apart.values().stream()
                 .filter(each -> each.leaving().isPresent())

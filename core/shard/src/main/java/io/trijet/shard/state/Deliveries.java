@@ -42,7 +42,7 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, i
         return changed;
     }
 
-    /// Without all of these queues: the offsets do not matter.
+    /// Returns a copy without any deliveries of the listed groups and queues. The offsets in `list` are ignored.
     Deliveries withoutQueues(List<GroupOffset> list) {
         var changed = this;
         for (var each : list) changed = changed.with(each.group(), each.queue(), QueueDeliveries.NONE);
@@ -53,7 +53,7 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, i
         return without(of(group).values(), byGroup.without(group));
     }
 
-    /// Without the queues from `first` on that are below `end`, of all groups.
+    /// Returns a copy without any group's deliveries in the queues `[first, end)`.
     Deliveries withoutRange(QueueKey first, QueueKey end) {
         if (messages == 0) return this;
         var gone = new ArrayList<QueueDeliveries>();
@@ -70,7 +70,7 @@ record Deliveries(NestedMap<QueueKey, QueueDeliveries> byGroup, long messages, i
                 count - gone.stream().mapToInt(QueueDeliveries::deliveryCount).sum());
     }
 
-    /// All of them, by group, queue and offset.
+    /// Iterates over all deliveries, ordered by group, queue and offset.
     Iterator<GroupDelivery> elements() {
         return new Iterator<>() {
             private final Iterator<NestedMap.Element<QueueKey, QueueDeliveries>> queues = byGroup.elements();

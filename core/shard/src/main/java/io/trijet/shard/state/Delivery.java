@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// it is empty.
 public record Delivery(long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId)
         implements Comparable<Delivery> {
-    /// Messages that one delivery can cover.
+    /// The maximum number of messages in one delivery.
     public static final int MAX = Long.SIZE;
 
     public Delivery {
@@ -22,12 +22,13 @@ public record Delivery(long firstOffset, long pending, int attempt, long poppedM
                     "invalid delivery: offset " + firstOffset + ", pending " + pending + ", attempt " + attempt);
     }
 
-    /// Messages that no consumer has had yet, and that are visible by any clock.
+    /// Returns a delivery for messages that no consumer has received yet. They are visible immediately, whatever
+    /// the clock says.
     public static Delivery untried(long firstOffset, long pending) {
         return new Delivery(firstOffset, pending, 0, 0, 0, "");
     }
 
-    /// By due time, then by offset, so that a delivery is its own key in the index by time.
+    /// Orders by due time, then by offset, so that a delivery can be its own key in the time index.
     @Override
     public int compareTo(Delivery other) {
         int byTime = Long.compare(dueMillis, other.dueMillis);
@@ -38,12 +39,12 @@ public record Delivery(long firstOffset, long pending, int attempt, long poppedM
         return Long.bitCount(pending);
     }
 
-    /// The number of pending messages below an offset that is at least `firstOffset`.
+    /// Returns the number of pending messages below `queueOffset`, which must be at least `firstOffset`.
     public int countBelow(long queueOffset) {
         return queueOffset >= end() ? count() : Long.bitCount(pending & ((1L << (queueOffset - firstOffset)) - 1));
     }
 
-    /// The offset after the last pending message.
+    /// Returns the offset after the last pending message.
     public long end() {
         return firstOffset + Long.SIZE - Long.numberOfLeadingZeros(pending);
     }
@@ -53,7 +54,8 @@ public record Delivery(long firstOffset, long pending, int attempt, long poppedM
         return index >= 0 && index < MAX && (pending >>> index & 1) != 0;
     }
 
-    /// Without the messages of `others`, whose bit i stands for `from + i`; null if none is left.
+    /// Returns a copy without the messages in the bitmap `others`, whose bit i stands for offset `from + i`, or
+    /// null if none remains.
     @Nullable
     Delivery without(long from, long others) {
         long shift = from - firstOffset;

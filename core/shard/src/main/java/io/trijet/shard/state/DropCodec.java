@@ -7,13 +7,13 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
 
-/// Encodes and decodes `StateChange.Dropped`, behind its code.
+/// Encodes and decodes `StateChange.Dropped`, after its type code.
 ///
 /// ```
 ///  ├ cause: length 4, change ┼ count 4, drop… ┼ count 4, (group, queue, watermark 8)… ┤
 ///    drop = group ┼ topic ┼ reason 1 ┼ count 8 ┼ exact 1 ┼ time 8
 /// ```
-/// A cause of length 0 is none.
+/// A length of 0 means that there is no cause.
 final class DropCodec {
     private static final List<DropReason> REASONS = List.of(DropReason.values());
 

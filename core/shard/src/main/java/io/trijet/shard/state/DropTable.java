@@ -11,15 +11,15 @@ import java.util.SortedMap;
 /// The messages that were dropped, by consumer group, topic and reason. Immutable. A total outlives its group and its
 /// topic, because their deletion is one of the reasons.
 ///
-/// A group's *watermark* in a queue is the offset below which no further message is to be counted. It is needed only
-/// while the group's own offset is lower or missing, and goes when the offsets go.
+/// A group's *watermark* in a queue is the offset below which no further message is counted. It is needed only while
+/// the group's own offset is lower or missing, and is deleted with the offsets.
 public final class DropTable {
-    /// As a watermark in `StateChange.Dropped`: it is removed.
+    /// The value in `StateChange.Dropped` that removes a watermark.
     public static final long NO_WATERMARK = -1;
 
     static final DropTable EMPTY = new DropTable(StateSizes.DROPS.empty(), NestedMap.empty(StateSizes.OFFSETS));
 
-    /// What a total is kept by.
+    /// The key of a total of dropped messages.
     public record Key(String group, String topic, DropReason reason) implements Comparable<Key> {
         private static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::group).thenComparing(Key::topic).thenComparing(Key::reason);

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 
 /// The generations of a shard's log after the first, oldest first. Immutable.
 ///
-/// They are stored as one key value, which every version can read and keeps in its snapshots and backups. It has a line
-/// for each: `cause term position millis`.
+/// They are stored as one key-value entry, which every version can read and keeps in its snapshots and backups. The
+/// value has one line per generation: `cause term position millis`.
 public record Lineage(List<Entry> entries) {
     public static final String NAMESPACE = "trijet.generations";
 
-    /// Older generations are forgotten.
+    /// The maximum number of generations recorded; older ones are discarded.
     static final int MAX_ENTRIES = 32;
 
     private static final String KEY = "all";
@@ -56,12 +56,12 @@ public record Lineage(List<Entry> entries) {
                         Long.parseLong(parts.group(4))));
     }
 
-    /// The term in which the current generation was logged; 0 for the first.
+    /// Returns the term in which the current generation was logged; 0 for the first generation.
     public long lastTerm() {
         return entries.isEmpty() ? 0 : entries.getLast().term;
     }
 
-    /// The change that adds a generation.
+    /// Returns the state change that adds a generation.
     public StateChange adding(Entry entry) {
         var longer = new ArrayList<>(entries);
         longer.add(entry);

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /// An immutable sorted map of maps: values by a name and a key, such as offsets by consumer group and queue.
 ///
-/// A changed map shares everything unchanged. A name without keys is removed. `none` is what such a name has.
+/// A changed map shares everything unchanged. A name without keys is removed; `none` is the empty map returned for it.
 /// `size` counts the values.
 record NestedMap<K extends Comparable<? super K>, V>(
         SizedMap<String, SizedMap<K, V>> byName, SizedMap<K, V> none, int size) {
-    /// One value.
+    /// A value with its name and key.
     record Element<K, V>(String name, K key, V value) {}
 
     static <K extends Comparable<? super K>, V> NestedMap<K, V> empty(SizedMap.Sizer<K, V> sizer) {
@@ -56,7 +56,7 @@ record NestedMap<K extends Comparable<? super K>, V>(
         return with(name, none);
     }
 
-    /// Without the keys from `first` on that are below `end`, whatever their name. Looks at each name.
+    /// Returns a copy without the keys in `[first, end)` under any name. Scans all names.
     NestedMap<K, V> withoutRange(K first, K end) {
         var changed = this;
         for (var each : byName.map().entrySet()) {
@@ -66,7 +66,7 @@ record NestedMap<K extends Comparable<? super K>, V>(
         return changed;
     }
 
-    /// All values, by name and key.
+    /// Iterates over all values, ordered by name and key.
     Iterator<Element<K, V>> elements() {
         return new Iterator<>() {
             private final Iterator<Map.Entry<String, SizedMap<K, V>>> names =
@@ -92,7 +92,7 @@ record NestedMap<K extends Comparable<? super K>, V>(
         };
     }
 
-    /// With these as all that the name has.
+    /// Returns a copy in which `values` replaces all entries under the name.
     NestedMap<K, V> with(String name, SizedMap<K, V> values) {
         int newSize = size - of(name).size() + values.size();
         return new NestedMap<>(values.isEmpty() ? byName.without(name) : byName.with(name, values), none, newSize);

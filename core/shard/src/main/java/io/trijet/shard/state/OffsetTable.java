@@ -5,8 +5,8 @@ import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;
 import java.util.List;
 
-/// Where consumer groups are in their queues: their offsets, their pending resets, and by topic how they started
-/// (`StateChange.GroupStarted`). Immutable.
+/// The progress of consumer groups: their offsets, their pending resets, and each topic's queue counts when they
+/// started (`StateChange.GroupStarted`). Immutable.
 record OffsetTable(
         NestedMap<QueueKey, Long> committed,
         NestedMap<QueueKey, Long> resets,
@@ -20,7 +20,7 @@ record OffsetTable(
         return committed.bytes() + resets.bytes() + starts.bytes();
     }
 
-    /// A queue ignores commits while its reset is pending.
+    /// Returns a table with the commits applied, except in queues with a pending reset.
     OffsetTable withCommits(List<GroupOffset> commits) {
         if (resets.size() == 0) return new OffsetTable(put(committed, commits), resets, starts);
         var taken = commits.stream()
@@ -37,7 +37,8 @@ record OffsetTable(
         return new OffsetTable(committed, resets.without(group, queue), starts);
     }
 
-    /// The pop starts at the reset offset, so no consumer needs to be notified of the reset.
+    /// Returns a table with the offsets after a pop. Clears the queues' pending resets: the pop starts at the reset
+    /// offset, so no consumer needs to be notified.
     OffsetTable withPops(List<GroupOffset> next) {
         var left = resets;
         for (var each : next) left = left.without(each.group(), each.queue());
@@ -52,7 +53,7 @@ record OffsetTable(
         return new OffsetTable(committed.without(group), resets.without(group), starts.without(group));
     }
 
-    /// Without the queues of one topic, which are those in `[first, end)`.
+    /// Returns a table without the queues in `[first, end)`, which must be those of one topic.
     OffsetTable withoutRange(QueueKey first, QueueKey end) {
         return new OffsetTable(
                 committed.withoutRange(first, end),
@@ -60,7 +61,7 @@ record OffsetTable(
                 starts.withoutRange(first.topic(), end.topic()));
     }
 
-    /// One after the other: what follows of the same group is put together.
+    /// Applies the offsets in order, batching consecutive entries of the same group.
     private static NestedMap<QueueKey, Long> put(NestedMap<QueueKey, Long> all, List<GroupOffset> list) {
         var changed = all;
         for (int i = 0; i < list.size(); ) {

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// two no longer match, and the config applies to all shards.
 ///
 /// `byBroker` is empty if all shards have `common`. `leaving` is the only shard to which the next deletion record
-/// applies: see `CatalogDeletions` in the `broker` module.
+/// applies: see `CatalogDeletions` in the `controller` module.
 public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C> byBroker, Optional<String> leaving) {
-    /// Attributes of ours, which no client sees or sets.
+    /// The names of internal attributes, which clients can neither see nor set.
     public static final String BROKERS = "trijet.brokers";
 
     static final String LEAVING = "trijet.leaving";
@@ -31,7 +31,8 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         byBroker = Collections.unmodifiableSortedMap(new TreeMap<>(byBroker));
     }
 
-    /// Of a config as the log has it; null if all broker names have it as it is.
+    /// Decodes the per-shard differences of a logged config. Returns null if the config applies unchanged to all
+    /// shards.
     static <C extends NamedConfig<C>> @Nullable PerBroker<C> read(C stored) {
         var text = stored.attributes().get(BROKERS);
         var leaving = Optional.ofNullable(stored.attributes().get(LEAVING));
@@ -47,7 +48,8 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
                 : new PerBroker<>(common, Collections.emptySortedMap(), Optional.empty());
     }
 
-    /// Nothing for a text that is not written so: an older node takes any from a client.
+    /// Parses the attribute's JSON. Returns an empty map if it is malformed, which is possible because an older
+    /// node accepts any text from a client.
     private static <C extends NamedConfig<C>> TreeMap<String, C> read(C common, String text) {
         var byBroker = new TreeMap<String, C>();
         try {
@@ -63,7 +65,8 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         return byBroker;
     }
 
-    /// The one config that the log has for these; empty if no broker name has any. `brokers` are all of the cluster.
+    /// Combines per-shard configs into the single config to log, or returns empty if there are none. `brokers`
+    /// lists all broker names.
     public static <C extends NamedConfig<C>> Optional<C> join(Collection<String> brokers, SortedMap<String, C> each) {
         if (each.isEmpty()) return Optional.empty();
         var first = each.firstEntry().getValue();
@@ -72,7 +75,7 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         return Optional.of(isEqual ? first : new PerBroker<>(first, each, Optional.empty()).stored());
     }
 
-    /// As the log has it.
+    /// Returns the config in its logged form, with the differences encoded as attributes.
     public C stored() {
         var attributes = new TreeMap<>(common.attributes());
         if (!byBroker.isEmpty()) attributes.put(BROKERS, write());
@@ -92,13 +95,14 @@ public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C>
         return Json.write(all.build());
     }
 
-    /// What this broker name has, or null.
+    /// Returns the config on this broker name, or null if it has none.
     @Nullable
     C on(String broker) {
         return byBroker.isEmpty() ? common : byBroker.get(broker);
     }
 
-    /// What is left after the deletion that was announced; null if that is nothing. Still marked.
+    /// Returns the configs that remain after the deletion from the `leaving` shard, or null if none remains. The
+    /// result keeps the `leaving` marker.
     @Nullable
     PerBroker<C> withoutLeaving() {
         if (leaving.isEmpty()) return null;

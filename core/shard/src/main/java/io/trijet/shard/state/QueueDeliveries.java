@@ -20,7 +20,8 @@ public final class QueueDeliveries {
     private final long retried;
     private final long bytes;
 
-    /// No message from this offset on is in a delivery, so new pops and a checkpoint add theirs without a search.
+    /// The offset from which no message is in a delivery. New pops and checkpoint loading insert above it without a
+    /// search.
     private final long unusedFrom;
 
     private QueueDeliveries(
@@ -38,7 +39,7 @@ public final class QueueDeliveries {
         this.unusedFrom = unusedFrom;
     }
 
-    /// See `StateSizes.delivery`.
+    /// Returns the heap reserved for these deliveries; see `StateSizes.delivery`.
     long bytes() {
         return bytes;
     }
@@ -47,17 +48,17 @@ public final class QueueDeliveries {
         return byOffset.size();
     }
 
-    /// Messages that are invisible.
+    /// Returns the number of popped and unacknowledged messages.
     public long messageCount() {
         return messages;
     }
 
-    /// Those of them that were popped more than once.
+    /// Returns the number of unacknowledged messages that were popped more than once.
     public long retriedCount() {
         return retried;
     }
 
-    /// The offset of the oldest message that is not consumed, where new ones are popped from `next` on.
+    /// Returns the offset of the oldest unconsumed message, given that the next pop starts at `next`.
     public long oldestOffset(long next) {
         return byOffset.isEmpty() ? next : Math.min(next, byOffset.firstKey());
     }
@@ -66,40 +67,41 @@ public final class QueueDeliveries {
         return byOffset.isEmpty();
     }
 
-    /// All, by offset.
+    /// Returns all deliveries, ordered by offset.
     public Collection<Delivery> all() {
         return byOffset.values();
     }
 
-    /// When the next of them becomes visible.
+    /// Returns the earliest time at which a delivery becomes visible again, or empty if there is none.
     public OptionalLong nextDueMillis() {
         return byDue.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(byDue.firstKey().dueMillis());
     }
 
-    /// The delivery that has the message, or null.
+    /// Returns the delivery that contains the message, or null.
     public @Nullable Delivery of(long queueOffset) {
         for (var delivery : near(queueOffset, queueOffset + 1)) if (delivery.contains(queueOffset)) return delivery;
         return null;
     }
 
-    /// Those whose time is over, the earliest first, at most `max`.
+    /// Returns up to `max` deliveries whose invisible time has expired, earliest first.
     public List<Delivery> due(long nowMillis, int max) {
         return first(byDue.headMap(lastAt(nowMillis)), max);
     }
 
-    /// Those that become visible later than `millis`, the earliest first, at most `max`.
+    /// Returns up to `max` deliveries that become visible after `millis`, earliest first.
     public List<Delivery> dueAfter(long millis, int max) {
         return first(byDue.tailMap(lastAt(millis)), max);
     }
 
-    /// Those that become visible later than `afterMillis` and not later than `untilMillis`, the earliest first.
+    /// Returns the deliveries that become visible after `afterMillis` and no later than `untilMillis`, earliest
+    /// first.
     public Collection<Delivery> dueBetween(long afterMillis, long untilMillis) {
         return byDue.subMap(lastAt(afterMillis), lastAt(untilMillis)).values();
     }
 
-    /// A key above all deliveries that are due at this time.
+    /// Returns a search key that sorts after all deliveries due at this time.
     private static Delivery lastAt(long dueMillis) {
         return new Delivery(Long.MAX_VALUE, 1, 0, 0, dueMillis, "");
     }
@@ -108,12 +110,12 @@ public final class QueueDeliveries {
         return map.values().stream().limit(max).toList();
     }
 
-    /// With this delivery, which takes its messages from all others.
+    /// Returns a copy with this delivery added, and its messages removed from all other deliveries.
     QueueDeliveries with(Delivery delivery) {
         return without(delivery.firstOffset(), delivery.pending()).put(delivery);
     }
 
-    /// Without one message.
+    /// Returns a copy without the message at this offset.
     QueueDeliveries without(long queueOffset) {
         return without(queueOffset, 1);
     }
@@ -129,7 +131,7 @@ public final class QueueDeliveries {
         return changed;
     }
 
-    /// Those that may have a message in `[from, end)`.
+    /// Returns the deliveries that may contain a message in `[from, end)`.
     private List<Delivery> near(long from, long end) {
         if (from >= unusedFrom) return List.of();
         return byOffset.valuesBetween(from - Delivery.MAX + 1, end);

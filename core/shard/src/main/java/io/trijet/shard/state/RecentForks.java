@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 /// Determines from which position on a client may have read records that this log does not have. Owned by the shard's
 /// lane, on every replica.
 ///
-/// A fork counts for `validate-offsets-for`, except for consumers that are recorded as validated since. A forced
-/// recovery counts for all consumers until some time after its last voter is back.
+/// A fork applies for the duration `validate-offsets-for`, except to consumers that have been validated since. A forced
+/// recovery applies to all consumers until some time after its last voter has returned.
 public final class RecentForks {
-    /// The namespace of key values that has, under each `consumerKey`, the term of the generation in which that
-    /// consumer was validated.
+    /// The key-value namespace that maps each `consumerKey` to the term of the generation in which that consumer
+    /// was validated.
     public static final String VALIDATED = "trijet.validated-consumers";
 
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -44,28 +44,29 @@ public final class RecentForks {
         return lineage;
     }
 
-    /// The lowest position of a fork that counts for any client.
+    /// Returns the lowest position of any recent fork, or empty if there is none.
     public OptionalLong lowest() {
         return lowestAfter("");
     }
 
-    /// The same for the consumers of a group and a topic on the client's host. Tools may read at any offset.
+    /// Returns the lowest fork position that applies to the consumers of a group and topic on the client's host.
+    /// Returns empty for tools, which may read at any offset.
     public OptionalLong lowestFor(String group, String topic, Address client) {
         var lowest = lowest();
         if (lowest.isEmpty() || group.equals(Names.TOOLS_GROUP)) return OptionalLong.empty();
-        // A mirror of an earlier version does not follow a correction, and would stall.
+        // A mirror of an earlier version ignores offset corrections, and would stall.
         if (group.startsWith(Names.MIRROR_GROUP_PREFIX))
             return replication.recovery().checkedFrom();
         var validatedIn = machine.state().keyValues().get(VALIDATED, consumerKey(group, topic, client));
         return validatedIn == null ? lowest : lowestAfter(validatedIn);
     }
 
-    /// True if a client may know another record at this position.
+    /// Returns whether a client may have read a different record at this position before a fork.
     public boolean mayBeReused(long position) {
         return position >= lowest().orElse(Long.MAX_VALUE);
     }
 
-    /// True if every fork that counts is a promotion.
+    /// Returns whether every recent fork was caused by a promotion.
     public boolean arePromotions() {
         return !isRecovering()
                 && lineage().entries().stream()
@@ -73,7 +74,7 @@ public final class RecentForks {
                         .allMatch(entry -> entry.cause() == Fork.Cause.PROMOTION);
     }
 
-    /// True while clients may still be reading from the abandoned side of a forced recovery.
+    /// Returns true while clients may still be reading from the abandoned side of a forced recovery.
     public boolean isRecovering() {
         return replication.recovery().checkedFrom().isPresent();
     }
@@ -95,7 +96,8 @@ public final class RecentForks {
                 < TimeUnit.NANOSECONDS.toMillis(context.config().limits().get(Limit.VALIDATE_OFFSETS_FOR));
     }
 
-    /// A hash (FNV-1a), so that a key is short and does not show names to the clients that may read key values.
+    /// Returns a consumer's key. It is an FNV-1a hash, so that it is short and reveals no names to clients that can
+    /// read key-value entries.
     public static String consumerKey(String group, String topic, Address client) {
         var text = group + " " + topic + " " + client.host();
         long hash = FNV_BASIS;

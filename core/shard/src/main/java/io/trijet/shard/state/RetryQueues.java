@@ -23,7 +23,7 @@ public final class RetryQueues {
         return queue.queueId() >= FIRST_ALIAS;
     }
 
-    /// The queue that stores the messages which the group receives as those of `queue`.
+    /// Resolves an alias to the group's retry queue that stores its messages. Returns any other queue unchanged.
     public static QueueKey stored(String group, QueueKey queue) {
         return isAlias(queue) ? new QueueKey(Names.retryTopic(group), queue.queueId() - FIRST_ALIAS) : queue;
     }

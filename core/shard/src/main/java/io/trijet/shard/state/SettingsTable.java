@@ -33,17 +33,17 @@ public final class SettingsTable implements StoredSettings {
         return values.bytes();
     }
 
-    /// Values of all scopes.
+    /// Returns the number of values in all scopes.
     public int size() {
         return values.size();
     }
 
-    /// Those that have a value, written as `SettingScope` does, sorted.
+    /// Returns the scopes that have a value, sorted, in the text form of `SettingScope`.
     public Collection<String> scopes() {
         return values.names();
     }
 
-    /// Whether any scope of this kind has a value.
+    /// Returns whether any scope of this kind has a value.
     public boolean hasAny(SettingScope.Kind kind) {
         var prefix = new SettingScope(kind, "").toString();
         var following = values.byName().map().tailMap(prefix);

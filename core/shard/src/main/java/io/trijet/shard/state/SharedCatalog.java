@@ -7,9 +7,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Publishes the first shard's topics and subscription groups to the other shards of this node.
 ///
-/// `shown` may be called from any thread; everything else is owned by the first shard's lane. Only safe state is
-/// published, and never an older one than before, unless the log itself was truncated below it. So a shard that acts on
-/// the catalog, for example by storing a message in a topic, acts on durable state.
+/// `shown` and the methods marked thread-safe may be called from any thread; everything else is owned by the first
+/// shard's lane. Only committed state is published, and never an older one than before, unless the log itself was
+/// truncated below it. So a shard that acts on the catalog, for example by storing a message in a topic, acts on
+/// durable state.
 public final class SharedCatalog implements StoredSettings.Source {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Catalog shown = Catalog.EMPTY;
@@ -22,7 +23,7 @@ public final class SharedCatalog implements StoredSettings.Source {
     private int lapses;
     private boolean isVoid;
 
-    /// What is safe. Any thread.
+    /// Returns the latest published catalog, which is committed. Thread-safe.
     public Catalog shown() {
         return shown;
     }
@@ -32,47 +33,50 @@ public final class SharedCatalog implements StoredSettings.Source {
         return shown.settings();
     }
 
-    /// False until all that was safe when this process began is shown: before, a topic that is missing here may
-    /// exist. Any thread.
+    /// Returns whether all changes that were committed when this process started are published. Until then, a topic
+    /// that is missing here may exist. Thread-safe.
     public boolean isKnown() {
         return known;
     }
 
-    /// False on a new disk until the first records have arrived. Any thread.
+    /// Returns whether any record has been applied; false on a new disk until the first records arrive.
+    /// Thread-safe.
     public boolean showsAnyRecord() {
         return shownEnd > 0;
     }
 
-    /// False until all is shown that was safe in the cluster when this node began, or was last cut off. Any thread.
+    /// Returns whether all changes are published that the cluster had committed when this node started or was last
+    /// isolated. Thread-safe.
     public boolean isCurrent() {
         return current;
     }
 
-    /// The same for who acts on it only if it is current. Any thread. From the first time on the node finds out
-    /// whether it is (`ReadIndex`).
+    /// Like `isCurrent`, for callers that require a current catalog. The first call makes the node start verifying
+    /// this with `ReadIndex`. Thread-safe.
     public boolean isSurelyCurrent() {
         isNeededCurrent = true;
         return current;
     }
 
-    /// Whether somebody acts on it only if it is current.
+    /// Returns whether any caller has required a current catalog through `isSurelyCurrent`.
     public boolean isNeededCurrent() {
         return isNeededCurrent;
     }
 
-    /// The node was cut off: it may have missed something.
+    /// Marks the catalog as possibly stale, because the node was isolated and may have missed changes.
     public void lapse() {
         lapses++;
         requiredEnd = Long.MAX_VALUE;
         current = false;
     }
 
-    /// How often it was cut off.
+    /// Returns how many times the catalog has been marked as possibly stale.
     public int lapses() {
         return lapses;
     }
 
-    /// It is current once all below `end` is shown, if that was found out after the last of `asOfLapses`.
+    /// Makes the catalog current once all changes below `end` are published. Ignored if the catalog was marked
+    /// stale again after `lapses` returned `asOfLapses`.
     public void require(long end, int asOfLapses) {
         if (asOfLapses != lapses) return;
         requiredEnd = Math.min(requiredEnd, end);
@@ -92,8 +96,8 @@ public final class SharedCatalog implements StoredSettings.Source {
         listeners.add(listener);
     }
 
-    /// Shows the catalog as of `safePosition`, all of it safe. `isWhole` if it has all that was safe when this
-    /// process began.
+    /// Publishes the committed catalog as of `safePosition`. `isWhole` is true if it includes all changes that were
+    /// committed when this process started.
     public void show(Catalog catalog, long safePosition, boolean isWhole) {
         boolean isNews = isVoid || !shown.hasVersionsOf(catalog);
         if (safePosition >= position && isNews) {
@@ -110,7 +114,7 @@ public final class SharedCatalog implements StoredSettings.Source {
         judge();
     }
 
-    /// The first shard's log was cut: what it says may be other than what is shown.
+    /// Called when the first shard's log is truncated, after which it may no longer match the published catalog.
     public void cut(long cutAt) {
         isVoid = true;
         position = Math.min(position, cutAt);

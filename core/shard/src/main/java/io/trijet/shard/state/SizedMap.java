@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// An immutable sorted map that knows how many bytes of heap its entries take. The figure depends on the content
 /// alone, not on the changes that led to it.
 public record SizedMap<K extends Comparable<? super K>, V>(PersistentMap<K, V> map, long bytes, Sizer<K, V> sizer) {
-    /// The sizes of one kind of key.
+    /// Computes the heap size of one type of key.
     interface KeySizer<K extends Comparable<? super K>> {
-        /// What an entry with this key adds to a map that has the `others`, without its value.
+        /// Returns the bytes that an entry with this key adds to the map `others`, excluding its value.
         long bytes(K key, PersistentMap<K, ?> others);
 
-        /// An equal key that shares what it can with the `others`.
+        /// Returns an equal key that shares objects with the keys of `others` where possible.
         default K shared(K key, PersistentMap<K, ?> others) {
             return key;
         }
@@ -59,12 +59,12 @@ public record SizedMap<K extends Comparable<? super K>, V>(PersistentMap<K, V> m
         return new SizedMap<>(left, bytes - sizer.keys.bytes(key, left) - sizer.values.applyAsLong(before), sizer);
     }
 
-    /// Without the keys in `[first, end)`, which must be those of one topic.
+    /// Returns a copy without the keys in `[first, end)`, which must be those of one topic.
     SizedMap<K, V> withoutRange(K first, K end) {
         var gone = map.subMap(first, end);
         if (gone.isEmpty()) return this;
         var left = map.withoutRange(first, end);
-        // What the keys share is counted with the first alone.
+        // Objects that the keys share are counted only for the first key.
         var others = left;
         long freed = 0;
         for (var each : gone.entrySet()) {

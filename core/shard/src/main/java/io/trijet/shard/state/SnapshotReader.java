@@ -31,7 +31,8 @@ public final class SnapshotReader {
     private int changesLeft;
     private int queuesLeft;
 
-    /// `afterPiece` gets the state so far, and returns the one to continue with.
+    /// Creates a reader. After each piece, `afterPiece` receives the state so far and returns the state to continue
+    /// with.
     SnapshotReader(MemorySegment bytes, Tuning tuning, UnaryOperator<BrokerState> afterPiece) {
         pieceElements = tuning.get(PIECE_ELEMENTS);
         this.afterPiece = afterPiece;
@@ -63,7 +64,7 @@ public final class SnapshotReader {
         }
     }
 
-    /// Reads what is left.
+    /// Reads the rest of the checkpoint, and returns its content.
     public StateSnapshot readAll() {
         while (!isAtEnd()) readPiece();
         changes.end();

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 ///
 /// Its input is immutable, so the state may change between steps. Owned by the code that takes the checkpoint.
 public final class SnapshotWriter {
-    /// Elements that are written one after the other.
+    /// A sequence of elements, and the function that writes each one.
     private record Part<T>(Iterator<T> elements, Consumer<T> write) {
         void next() {
             write.accept(elements.next());
@@ -32,7 +32,8 @@ public final class SnapshotWriter {
     private int stateBegin;
     private int changeBegin;
 
-    /// `logStart` and `newestTimestamp`: see `StateSnapshot`. `expectedBytes` is how long it may become.
+    /// Creates a writer. See `StateSnapshot` for `logStart` and `newestTimestamp`. `expectedBytes` is the initial
+    /// buffer size.
     public SnapshotWriter(
             BrokerState state,
             long newestTimestamp,
@@ -48,7 +49,7 @@ public final class SnapshotWriter {
         each(queues.entrySet().iterator(), this::queue);
     }
 
-    /// Writes at most so many elements. True once all are written.
+    /// Writes up to `elements` more elements. Returns true once all are written.
     public boolean writeSome(int elements) {
         for (int left = elements; left > 0 && !parts.isEmpty(); ) {
             var part = parts.getFirst();
@@ -62,23 +63,23 @@ public final class SnapshotWriter {
         return parts.isEmpty();
     }
 
-    /// The bytes that are written and not moved yet.
+    /// Returns the number of bytes written but not yet moved to the spool.
     public int bufferedBytes() {
         return out.bufferedBytes();
     }
 
-    /// Moves them to the spool, which has the earlier ones.
+    /// Moves the buffered bytes to the spool, which must hold all earlier bytes.
     public void moveTo(Spool spool) throws IOException {
         out.moveTo(spool);
     }
 
-    /// The checkpoint, once all is written, if nothing was moved.
+    /// Returns the complete checkpoint. Valid only once all elements are written, and if `moveTo` was never called.
     public MemorySegment bytes() {
         assert parts.isEmpty() : parts.size() + " parts are not written yet";
         return out.toSegment();
     }
 
-    /// The changes that make this state out of an empty one, in a fixed order.
+    /// Adds the changes that rebuild this state from an empty one, in a fixed order.
     private void add(BrokerState state) {
         var catalog = state.catalog();
         once(() -> out.int64(catalog.topicsVersion())
@@ -141,7 +142,8 @@ public final class SnapshotWriter {
         });
     }
 
-    /// The first change has only the version: the last setting may have been removed.
+    /// Adds the settings. The first change holds only the version, which must survive even if all settings were
+    /// removed.
     private void add(SettingsTable settings) {
         long version = settings.version();
         once(() -> change(new StateChange.SettingsChanged(version, "", Collections.emptySortedMap(), List.of())));
@@ -150,7 +152,8 @@ public final class SnapshotWriter {
                 scope -> change(new StateChange.SettingsChanged(version, scope, settings.of(scope), List.of())));
     }
 
-    /// The first level goes without saying: members of version 0.1.0 read the checkpoint.
+    /// Returns whether the feature level is written. The first level is omitted, so that members of version 0.1.0
+    /// can read the checkpoint.
     private static boolean isLevelReported(BrokerState state) {
         return state.level() > FeatureLevel.FIRST;
     }
@@ -191,7 +194,7 @@ public final class SnapshotWriter {
         out.block(StateChangeCodec.encode(change));
     }
 
-    /// One change that has all `count` elements; none if there are none.
+    /// Adds one change that contains all `count` elements, or nothing if `count` is 0.
     private <T> void change(int code, int count, Iterator<T> elements, Consumer<T> write) {
         if (count == 0) return;
         once(() -> {

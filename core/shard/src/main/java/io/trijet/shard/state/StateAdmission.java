@@ -15,10 +15,12 @@ import java.util.List;
 public final class StateAdmission {
     static final int RESERVE_FRACTION = 16;
 
-    /// A backlog below this fraction of the share is small: about 600 messages at the default heap.
+    /// The divisor of the memory share below which a backlog counts as small: about 600 messages at the default
+    /// heap.
     private static final int SMALL_FRACTION = 1024;
 
-    /// A consumer group's unacknowledged messages may take so many times what they leave free for other large backlogs.
+    /// The maximum ratio of the memory for one group's unacknowledged messages to the memory left for other large
+    /// backlogs.
     private static final int HELD_PER_FREE = 7;
 
     private final StateMemory memory;
@@ -29,12 +31,12 @@ public final class StateAdmission {
         this.shard = shard;
     }
 
-    /// The room for new consumer offsets, locks and archived files. May be negative.
+    /// Returns the memory available for new consumer offsets, locks and archived files. May be negative.
     public long freeBytes() {
         return free(memory.room(shard), 1);
     }
 
-    /// Whether the group may pop new messages.
+    /// Returns whether there is memory for the group to pop new messages.
     public boolean admitsPop(String group) {
         var room = memory.room(shard);
         if (!isSmall(memory.state(shard).deliveryBytes(group), room))
@@ -42,8 +44,8 @@ public final class StateAdmission {
         return free(room, 1) > 0 || memory.backlogCount() < SMALL_FRACTION / RESERVE_FRACTION;
     }
 
-    /// Whether one of the delivery's messages may get an invisible time of its own. Its pop has reserved the memory,
-    /// unless that was admitted for a larger heap or without a budget.
+    /// Returns whether one message of the delivery may get its own invisible time. The pop has reserved memory for
+    /// this, unless it was admitted with a larger heap or without a budget.
     public boolean admitsSplit(Delivery delivery) {
         if (delivery.count() == 1) return true;
         var room = memory.room(shard);
@@ -52,18 +54,19 @@ public final class StateAdmission {
         return room.freeBytes() + size.bytes() - size.heldBytes() > 0;
     }
 
-    /// Whether a half message may join so many undecided ones.
+    /// Returns whether there is memory for another half message, given `pendingCount` undecided ones.
     public boolean admitsTransaction(int pendingCount) {
         var room = memory.room(shard);
         return isSmall((long) pendingCount * StateSizes.TRANSACTION, room) || free(room, 2) > 0;
     }
 
-    /// Every replica calls this when the number of its undecided transactions may have changed.
+    /// Updates the memory charged for undecided transactions. Called on every replica when their number may have
+    /// changed.
     public void countTransactions(int pendingCount) {
         memory.setTransactions(shard, (long) pendingCount * StateSizes.TRANSACTION);
     }
 
-    /// Whether these changes of the catalog or the key values may be proposed.
+    /// Returns whether there is memory for these changes to the catalog or the key-value entries.
     public boolean admits(List<? extends StateChange> changes) {
         if (changes.stream().allMatch(StateAdmission::servesFailedMessages)) return true;
         var before = memory.state(shard);
@@ -74,7 +77,8 @@ public final class StateAdmission {
                 || after.catalogBytes() <= room.limitBytes() / RESERVE_FRACTION;
     }
 
-    /// A delivery may have to end in one of its group's topics. `max-topics` bounds them.
+    /// Returns whether the change only puts retry or dead-letter topics. These are always admitted, because a
+    /// failed delivery may need them; `max-topics` bounds their number.
     private static boolean servesFailedMessages(StateChange change) {
         return change instanceof StateChange.TopicsPut(var topics)
                 && topics.stream()
@@ -87,7 +91,7 @@ public final class StateAdmission {
         return memory.reject() + " (" + describe() + ")";
     }
 
-    /// Names the node that limits this shard.
+    /// Describes the memory usage of the node that limits this shard.
     public String describe() {
         var room = memory.room(shard);
         return "node " + room.node() + " has " + (room.limitBytes() - room.freeBytes()) + " of at most "

@@ -17,57 +17,57 @@ import java.util.SortedMap;
 /// A change of the broker state: the payload of one STATE record. Applied by `BrokerState`, encoded by
 /// `StateChangeCodec`. An unknown change stops the node, because skipping it would make replicas diverge.
 public sealed interface StateChange {
-    /// Topics are created or replaced, all of them or none.
+    /// Creates or replaces topics atomically.
     record TopicsPut(List<TopicConfig> topics) implements StateChange {
         public TopicsPut {
             topics = List.copyOf(topics);
         }
     }
 
-    /// Topics end, with the consumer offsets, resets and locks of their queues. What they held stays in the log.
+    /// Deletes topics, with the consumer offsets, resets and locks of their queues. Their messages stay in the log.
     record TopicsDeleted(List<String> topics) implements StateChange {
         public TopicsDeleted {
             topics = List.copyOf(topics);
         }
     }
 
-    /// Subscription groups are created or replaced.
+    /// Creates or replaces subscription groups.
     record GroupsPut(List<GroupConfig> groups) implements StateChange {
         public GroupsPut {
             groups = List.copyOf(groups);
         }
     }
 
-    /// A subscription group ends; with `cleanOffsets` its offsets too.
+    /// Deletes a subscription group and, with `cleanOffsets`, its offsets.
     record GroupDeleted(String group, boolean cleanOffsets) implements StateChange {}
 
-    /// Consumer offsets moved. Many clients' commits are gathered into one record.
+    /// Commits consumer offsets. Many clients' commits are batched into one record.
     record OffsetsCommitted(List<GroupOffset> offsets) implements StateChange {
         public OffsetsCommitted {
             offsets = List.copyOf(offsets);
         }
     }
 
-    /// An operator moved these offsets: each is the group's offset now, and commits are ignored until
-    /// `ResetTaken` or a pop of its queue.
+    /// Resets consumer offsets at an operator's request. Each queue then ignores commits until `ResetTaken` or a
+    /// pop.
     record OffsetsReset(List<GroupOffset> offsets) implements StateChange {
         public OffsetsReset {
             offsets = List.copyOf(offsets);
         }
     }
 
-    /// A consumer has followed the reset of this queue.
+    /// Records that a consumer has applied the offset reset of this queue.
     record ResetTaken(String group, QueueKey queue) implements StateChange {}
 
-    /// The group starts to consume the topic on this shard, at a time when the topic has `queueCounts` read queues on
-    /// the cluster's shards, by shard number. Every other queue was added later. From `FeatureLevel.OWNERSHIP` on.
+    /// Records that the group starts consuming the topic on this shard. `queueCounts` holds the topic's read queue
+    /// counts at that time, by shard number; any other queue was added later. Requires `FeatureLevel.OWNERSHIP`.
     record GroupStarted(String group, String topic, List<Integer> queueCounts) implements StateChange {
         public GroupStarted {
             queueCounts = List.copyOf(queueCounts);
         }
     }
 
-    /// A pop: these messages were given to consumers, and the groups go on at these offsets.
+    /// Records a pop: the `deliveries` to consumers, and the `next` offsets at which the groups continue.
     record Popped(List<GroupOffset> next, List<GroupDelivery> deliveries) implements StateChange {
         public Popped {
             next = List.copyOf(next);
@@ -75,66 +75,66 @@ public sealed interface StateChange {
         }
     }
 
-    /// Messages that are invisible already stay so until another time.
+    /// Changes the invisible time of popped messages.
     record InvisibleUntil(List<GroupDelivery> deliveries) implements StateChange {
         public InvisibleUntil {
             deliveries = List.copyOf(deliveries);
         }
     }
 
-    /// Popped messages are done with: acknowledged, or given up.
+    /// Ends the deliveries of popped messages that were acknowledged or abandoned.
     record Acknowledged(List<GroupOffset> messages) implements StateChange {
         public Acknowledged {
             messages = List.copyOf(messages);
         }
     }
 
-    /// A name server's key value is set (RocketMQ: `PUT_KV_CONFIG`).
+    /// Sets a key-value entry of the name server (RocketMQ: `PUT_KV_CONFIG`).
     record KeyValuePut(String namespace, String key, String value) implements StateChange {}
 
     record KeyValueDeleted(String namespace, String key) implements StateChange {}
 
-    /// `client` owns these queues of the group for ordered consumption.
+    /// Locks the group's queues for ordered consumption by `client`.
     record QueuesLocked(String group, String client, List<QueueKey> queues) implements StateChange {
         public QueuesLocked {
             queues = List.copyOf(queues);
         }
     }
 
-    /// Nobody owns these queues any more.
+    /// Releases the group's locks on these queues.
     record QueuesUnlocked(String group, List<QueueKey> queues) implements StateChange {
         public QueuesUnlocked {
             queues = List.copyOf(queues);
         }
     }
 
-    /// A user is created or replaced.
+    /// Creates or replaces a user.
     record UserPut(User user) implements StateChange {}
 
-    /// Users signed with secrets that are rotated.
+    /// Records when users last signed with their new and previous secrets during a rotation.
     record SecretsUsed(List<SecretUse> uses) implements StateChange {
         public SecretsUsed {
             uses = List.copyOf(uses);
         }
     }
 
-    /// A user ends, with its policies.
+    /// Deletes a user and its policies.
     record UserDeleted(String name) implements StateChange {}
 
-    /// These are all policies of the user, or of the role, from now on.
+    /// Replaces all policies of a user or role.
     record AclPut(Acl acl) implements StateChange {}
 
-    /// These are all roles of the user from now on.
+    /// Replaces all roles of a user.
     record RolesGiven(RolesOfUser roles) implements StateChange {}
 
-    /// The cluster has come to this feature level (`FeatureLevel`). Nodes that do not know it stop here.
+    /// Raises the cluster's `FeatureLevel`. A node that does not support the level stops at this record.
     record LevelRaised(int level) implements StateChange {}
 
-    /// The cluster with this id has these nodes, and these of them are to vote in every shard (`raft`). A cluster
-    /// that was restored from its backup has another id.
+    /// Sets the nodes and voters of the cluster with this id (`raft` mode). A cluster restored from a backup has
+    /// another id, and so ignores the list.
     record NodesListed(String clusterId, NodeList list) implements StateChange {}
 
-    /// Settings of a scope (`SettingScope`) are removed, then set. `version` is that of the table from now on.
+    /// Removes and then sets values in one `SettingScope`. `version` is the settings table's new version.
     record SettingsChanged(long version, String scope, SortedMap<String, String> set, List<String> removed)
             implements StateChange {
         public SettingsChanged {
@@ -143,33 +143,33 @@ public sealed interface StateChange {
         }
     }
 
-    /// The archive has this file of kept messages. It makes those unnecessary that it covers.
+    /// Records that a file of kept messages is in the archive. It supersedes the archived files that it covers.
     record FileArchived(ArchivedFile file) implements StateChange {}
 
-    /// The archive need not have the files any more that end at these positions.
+    /// Drops the archived files that end at these positions.
     record FilesDropped(List<Long> ends) implements StateChange {
         public FilesDropped {
             ends = List.copyOf(ends);
         }
     }
 
-    /// These objects of the archive may be deleted once the grace period has passed since `millis`, unless a file is
-    /// in them then.
+    /// Marks archive objects for deletion once the grace period since `millis` has passed, unless they hold a
+    /// listed file by then.
     record ObjectsReleased(long millis, List<String> objects) implements StateChange {
         public ObjectsReleased {
             objects = List.copyOf(objects);
         }
     }
 
-    /// These released objects were deleted, or are another cluster's.
+    /// Stops tracking released objects that have been deleted or belong to another cluster.
     record ObjectsForgotten(List<String> objects) implements StateChange {
         public ObjectsForgotten {
             objects = List.copyOf(objects);
         }
     }
 
-    /// `cause`, if there is one, is applied; `drops` are added to the totals, and `watermarks` are set (`DropTable`).
-    /// From `FeatureLevel.ACCOUNTS` on.
+    /// Applies `cause`, if present, adds `drops` to the totals and sets the `watermarks` (`DropTable`). Requires
+    /// `FeatureLevel.ACCOUNTS`.
     record Dropped(Optional<StateChange> cause, List<Drop> drops, List<GroupOffset> watermarks) implements StateChange {
         public Dropped {
             drops = List.copyOf(drops);
@@ -177,10 +177,10 @@ public sealed interface StateChange {
         }
     }
 
-    /// The totals of drops that have not grown after this time are removed. From `FeatureLevel.ACCOUNTS` on.
+    /// Removes the drop totals that have not grown since `untilMillis`. Requires `FeatureLevel.ACCOUNTS`.
     record DropsForgotten(long untilMillis) implements StateChange {}
 
-    /// A queue offset of a group: mostly how far it has consumed the queue, the offset it wants next.
+    /// A group's offset in a queue; usually the offset of the next message to consume.
     record GroupOffset(String group, QueueKey queue, long queueOffset) {}
 
     /// Delivery of a queue's messages to a group by a pop.

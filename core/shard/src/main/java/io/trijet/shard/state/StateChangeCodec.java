@@ -48,7 +48,7 @@ public final class StateChangeCodec {
     private static final int GROUP_STARTED = 33;
     private static final int SETTINGS_CHANGED = 40;
 
-    /// A user whose former secret is valid, too: `USER_PUT` would lose that one.
+    /// The code for a user whose previous secret is still valid, which `USER_PUT` cannot encode.
     private static final int ROTATED_USER_PUT = 41;
     private static final int SECRETS_USED = 42;
     private static final int ROLES_GIVEN = 43;
@@ -59,7 +59,7 @@ public final class StateChangeCodec {
     static final int DROPPED = 60;
     private static final int DROPS_FORGOTTEN = 61;
 
-    /// A group's retry policy is stored as JSON among its attributes, under a name that no client can set.
+    /// The attribute that stores a group's retry policy as JSON. Clients cannot set it.
     private static final String RETRY_POLICY = "groupRetryPolicy";
 
     private StateChangeCodec() {}
@@ -148,7 +148,7 @@ public final class StateChangeCodec {
         };
     }
 
-    /// There is at least one piece.
+    /// Lazily decodes a list as changes of up to `pieceElements` elements each. Yields at least one change.
     private static <T> Iterator<StateChange> pieces(
             StateReader in,
             int pieceElements,
@@ -164,7 +164,8 @@ public final class StateChangeCodec {
                 .iterator();
     }
 
-    /// The topics that a change deletes, if it is such a one: looked at without decoding the others.
+    /// Returns the topics that an encoded change deletes. Returns an empty list for other changes, without decoding
+    /// them.
     public static List<String> deletedTopics(MemorySegment bytes) {
         var in = new StateReader(bytes);
         return switch (in.int8()) {
@@ -175,7 +176,7 @@ public final class StateChangeCodec {
         };
     }
 
-    /// The file that a change lists as archived. Empty for other changes, which are not decoded.
+    /// Returns the file that an encoded change archives. Returns empty for other changes, without decoding them.
     public static Optional<ArchivedFile> archivedFile(MemorySegment bytes) {
         var in = new StateReader(bytes);
         return in.int8() == FILE_ARCHIVED ? Optional.of(file(in)) : Optional.empty();

@@ -69,10 +69,10 @@ final class StateDraft {
         catalog = catalog.with(access);
     }
 
-    /// What groups kept for the topic's queues goes with it.
+    /// Deletes a topic, and all consumer groups' state for its queues.
     private void deleteTopic(String name) {
         var first = new QueueKey(name, Integer.MIN_VALUE);
-        // With the least text above the name.
+        // The exclusive upper bound: the smallest string that sorts after the name.
         var end = new QueueKey(name + '\0', Integer.MIN_VALUE);
         catalog = catalog.withoutTopic(name);
         offsets = offsets.withoutRange(first, end);

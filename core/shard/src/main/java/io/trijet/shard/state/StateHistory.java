@@ -6,17 +6,16 @@ import io.trijet.environment.Tuning;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 
-/// The broker state at the log's end and at its safe end, so that changes that are not safe can be rolled
-/// back.
+/// The broker state at the log's end and at its safe end, so that uncommitted changes can be rolled back.
 ///
 /// Owned by the shard's lane. States share everything unchanged, but each holds its own paths through the trees. So
-/// when many changes are not safe, the states after those that only record consumers' progress are skipped. Such a
-/// change enters the safe state with a later state, or when the indexer passes its record.
+/// when many changes are uncommitted, the states after those that only record consumers' progress are skipped. Such a
+/// change enters the committed state with a later state, or when the indexer passes its record.
 final class StateHistory {
-    /// For the states that are not safe.
+    /// The memory for uncommitted states, beyond which intermediate states are skipped.
     private static final Tunable MAX_BYTES = new Tunable("StateHistory.MAX_BYTES", 1 << 20, 1);
 
-    /// A state takes about so much, and so many times its record.
+    /// The estimated fixed heap cost of a state version. `RECORD_FACTOR` times the size of its record is added.
     private static final int VERSION_BYTES = 1536;
 
     private static final int RECORD_FACTOR = 4;
@@ -38,17 +37,17 @@ final class StateHistory {
         return unsafe.isEmpty() ? safe.state : unsafe.getLast().state;
     }
 
-    /// That of the highest position that is known to be safe, as far as it was applied.
+    /// Returns the latest state that is both applied and known to be committed.
     BrokerState safe() {
         return safe.state;
     }
 
-    /// Where the last record ends that is in `safe`.
+    /// Returns the end position of the last record in the committed state.
     long end() {
         return safe.end;
     }
 
-    /// The record of this change ends at `end`, above all that was applied before.
+    /// Applies a change whose record ends at `end`, which must be above all previously applied records.
     void apply(long end, StateChange change, long recordBytes) {
         var version = new Version(
                 end, latest().after(change), VERSION_BYTES + RECORD_FACTOR * recordBytes, isProgress(change));
@@ -73,12 +72,13 @@ final class StateHistory {
                 || change instanceof StateChange.QueuesUnlocked;
     }
 
-    /// Called for each safe record, in order, once it is applied.
+    /// Adds a committed record to the committed state if its version was skipped. Called for each committed record,
+    /// in order, after it is applied.
     void passed(long end, MemorySegment payload) {
         if (end > safe.end) safe = new Version(end, safe.state.after(StateChangeCodec.decode(payload)), 0, false);
     }
 
-    /// Everything below the position is safe.
+    /// Marks all changes below `position` as committed.
     void safe(long position) {
         safeEnd = position;
         while (!unsafe.isEmpty() && unsafe.getFirst().end <= position) {
@@ -87,13 +87,13 @@ final class StateHistory {
         }
     }
 
-    /// Rolls back the changes that are not safe.
+    /// Rolls back the uncommitted changes.
     void rewind() {
         unsafe.clear();
         unsafeBytes = 0;
     }
 
-    /// Begins again with the state of this position.
+    /// Resets the history to `state`, the committed state at `position`.
     void restart(long position, BrokerState state) {
         rewind();
         safe = new Version(position, state, 0, false);

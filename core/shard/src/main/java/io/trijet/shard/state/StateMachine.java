@@ -27,14 +27,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Applies changes to the broker state: the leader proposes a change and applies it as it appends it; a follower
-/// applies it once it is safe. Consumer offsets are batched into one record per batch interval.
+/// applies it once it is committed. Consumer offsets are batched into one record per batch interval.
 ///
-/// Owned by the shard's lane. On the leader the state reflects the end of the log, so it may hold changes that are not
-/// safe: they are visible to clients immediately, are acknowledged when safe, and are rolled back if leadership is
-/// lost.
+/// Owned by the shard's lane. On the leader the state reflects the end of the log, so it may hold uncommitted changes:
+/// they are visible to clients immediately, are acknowledged when committed, and are rolled back if leadership is lost.
 public final class StateMachine {
-    /// A batch of offsets is appended early when it holds this many: with the longest names it fits a small
-    /// record.
+    /// The number of offsets at which a batch is appended early. It fits in a small record even with the longest
+    /// names.
     private static final Tunable MAX_BATCHED_OFFSETS = new Tunable("StateMachine.MAX_BATCHED_OFFSETS", 1024, 1);
 
     private record OffsetKey(String group, QueueKey queue) {}
@@ -45,7 +44,7 @@ public final class StateMachine {
     private final long offsetBatchNanos;
     private final int maxBatchedOffsets;
     private final Tuning tuning;
-    /// What one record can hold.
+    /// The maximum encoded size of a change: the payload of one record.
     private final int maxChangeBytes;
     private final NodeConfig config;
     private final int shard;
@@ -53,7 +52,7 @@ public final class StateMachine {
     private final StateAdmission admission;
     private final Map<OffsetKey, Long> gathered = new LinkedHashMap<>();
     private final StateHistory history;
-    /// How many of those gathered are in queues in which their groups had none.
+    /// The number of batched offsets for queues in which their group has no offset yet.
     private int gatheredAnew;
     private Lane.@Nullable Timer batchTimer;
     private Function<StateChange, List<StateChange>> withDrops = List::of;
@@ -73,40 +72,41 @@ public final class StateMachine {
         history = new StateHistory(context.tuning());
     }
 
-    /// `recorder` returns the changes to append instead of a proposed one, so that what it drops is counted.
+    /// Sets the function that rewrites each proposed change into the changes to append, so that dropped messages
+    /// are counted.
     public void countDropsWith(Function<StateChange, List<StateChange>> recorder) {
         withDrops = recorder;
     }
 
-    /// To be asked before proposing a change that adds state.
+    /// Returns the memory check that callers must pass before proposing a change that adds state.
     public StateAdmission admission() {
         return admission;
     }
 
-    /// What holds now: a value, ask again for each request.
+    /// Returns the latest state. It is an immutable snapshot, so call this again for each request.
     public BrokerState state() {
         return history.latest();
     }
 
-    /// What holds at the safe end, and will always have held. Consumers' progress in it may be as old as the
+    /// Returns the committed state, which is never rolled back. Consumers' progress in it may be as old as the
     /// indexer's position.
     public BrokerState safeState() {
         return history.safe();
     }
 
-    /// Where the last record ends that made the safe state: it is that of each position from there up to the
-    /// indexer's.
+    /// Returns the end position of the last record in the committed state. That state is valid from this position
+    /// up to the indexer's.
     public long safeStateEnd() {
         return history.end();
     }
 
-    /// Everything below the position is safe.
+    /// Marks all changes below `position` as committed.
     public void safe(long position) {
         history.safe(position);
     }
 
-    /// Why a change is too large; empty if it can be proposed. Call this before proposing a change that is built
-    /// from client input.
+    /// Returns an error message if the change is too large for a record, otherwise empty. Call this before
+    /// proposing a change that is built from client input.
     public Optional<String> fault(StateChange change) {
         int bytes = StateChangeCodec.encode(change).length;
         if (bytes <= maxChangeBytes) return Optional.empty();
@@ -114,7 +114,8 @@ public final class StateMachine {
                 + ": split the request");
     }
 
-    /// Why the group's offsets in these queues cannot be kept; empty if they are already, or there is room.
+    /// Returns an error message if storing the group's offsets in these queues would exceed a limit. Returns empty
+    /// if the offsets already exist or fit.
     public Optional<String> fault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         if (added == 0) return Optional.empty();
@@ -122,7 +123,8 @@ public final class StateMachine {
         return countFault(added).or(() -> fits ? Optional.empty() : Optional.of(admission.reject()));
     }
 
-    /// The same for a reset. It needs no memory where the group consumes already, because it ends the deliveries there.
+    /// Returns an error message if an offset reset would exceed a limit. Memory is not checked if the group already
+    /// consumes any of the queues, because the reset frees their deliveries.
     public Optional<String> resetFault(String group, Collection<QueueKey> queues) {
         long added = addedOffsets(group, queues);
         return added < queues.size() ? countFault(added) : fault(group, queues);
@@ -149,7 +151,8 @@ public final class StateMachine {
         return true;
     }
 
-    /// The same for a change that drops messages, which only the caller knows of. One record holds both.
+    /// Proposes a change together with `drops`, the messages that only the caller knows it drops. One record holds
+    /// both.
     public boolean propose(StateChange change, List<Drop> drops, AppendListener whenKnown) {
         return propose(new StateChange.Dropped(Optional.of(change), drops, List.of()), whenKnown);
     }
@@ -159,8 +162,8 @@ public final class StateMachine {
         propose(new StateChange.Dropped(Optional.empty(), List.of(drop), List.of()), AppendListener.NOBODY);
     }
 
-    /// Takes an offset into the next batch; visible to `offset` at once. False if this member does not lead, or
-    /// while an operator's reset of the queue waits for the consumer.
+    /// Adds an offset to the next batch; `offset` returns it immediately. Returns false if this member is not the
+    /// leader, or while an operator's reset of the queue is pending.
     public boolean commitOffset(String group, QueueKey queue, long queueOffset) {
         assert lane.isCurrent();
         if (!appender.isOpen() || state().pendingReset(group, queue).isPresent()) return false;
@@ -171,14 +174,14 @@ public final class StateMachine {
         return true;
     }
 
-    /// The queue offset that the group wants next, with what is being gathered.
+    /// Returns the group's consumer offset in the queue, including commits that are still being batched.
     public OptionalLong offset(String group, QueueKey queue) {
         var fresh = gathered.get(new OffsetKey(group, queue));
         return fresh == null ? state().offset(group, queue) : OptionalLong.of(fresh);
     }
 
-    /// Appends what was gathered now: before another change that may concern the same queues, and before
-    /// leaving.
+    /// Appends the batched offsets now. Called before another change that may affect the same queues, and before
+    /// stepping down.
     public void flushOffsets() {
         if (batchTimer != null) {
             batchTimer.cancel();
@@ -202,7 +205,7 @@ public final class StateMachine {
         account();
     }
 
-    /// The indexer has come to this safe STATE record, which is applied already.
+    /// Called when the indexer reaches a committed STATE record that has already been applied.
     public void passedRecord(long end, MemorySegment payload) {
         history.passed(end, payload);
     }
@@ -216,15 +219,15 @@ public final class StateMachine {
         });
     }
 
-    /// Rolls back the changes that are not safe, after a loss of leadership. The batched offsets were meant for
-    /// another log.
+    /// Rolls back the uncommitted changes after a loss of leadership, and discards the batched offsets, which may
+    /// not match the new leader's log.
     public void rewind() {
         history.rewind();
         account();
         forgetGathered();
     }
 
-    /// Begins again with the state of this position.
+    /// Resets the state machine to `state`, the committed state at `position`.
     public void restart(long position, BrokerState state) {
         history.restart(position, state);
         account();

@@ -13,27 +13,28 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A node's account of the replicated state of all its shards, and what it knows of the other nodes' room for it.
+/// Tracks the memory that the replicated state of all shards takes on this node, and the other nodes' capacity for it.
 ///
 /// Any thread may read. Each shard's lane reports its own state, and the first shard's lane reports the other nodes.
 public final class StateMemory {
-    /// The namespace of key values that has each node's limit in bytes under its name.
+    /// The key-value namespace that maps each node's name to its state limit in bytes.
     public static final String NAMESPACE = "trijet.state-limits";
 
-    /// The other nodes are notified early when a shard has grown by this fraction of the smallest limit.
+    /// The divisor for early reports: other nodes are notified when a shard grows by 1/64 of the smallest limit.
     private static final int NOTIFIED_FRACTION = 64;
 
-    /// A repair may fill a node's share so far: a missing replica is worse than new state that is busy.
+    /// The percentage of a node's limit that rebuilding a lost replica may fill. A missing replica is worse than
+    /// rejecting new state as busy.
     private static final int REPAIR_PERCENT = 150;
 
-    /// Another node: how much state it can hold, and the shards of which it has a replica, one bit for each.
+    /// Another node, with its state limit and a bitmap of the shards that it replicates.
     public record Peer(NodeId node, long limitBytes, int shards) {
         boolean keeps(int shard) {
             return (shards >> shard & 1) != 0;
         }
     }
 
-    /// The room that a node has for more state. `freeBytes` is negative beyond its limit.
+    /// A node's capacity for more state. `freeBytes` is negative if the node exceeds its limit.
     record Room(NodeId node, long limitBytes, long freeBytes) {}
 
     private final NodeConfig config;
@@ -45,13 +46,13 @@ public final class StateMemory {
     private volatile long notifiedStepBytes = Long.MAX_VALUE;
     private volatile Runnable whenGrown = () -> {};
 
-    /// One shard's part of the account.
+    /// The memory usage of one shard.
     private static final class Part {
         volatile BrokerState state = new BrokerState();
         volatile long transactionBytes;
         volatile long bytes;
 
-        /// By the shard's leader, if that is another node.
+        /// The state size reported by the shard's leader, if that is another node.
         volatile long reportedBytes;
 
         long notifiedBytes;
@@ -67,24 +68,25 @@ public final class StateMemory {
         account = budget.open(MemoryShare.STATE);
     }
 
-    /// How much state this node can hold.
+    /// Returns this node's memory limit for replicated state.
     public long limitBytes() {
         return budget.limitBytes(MemoryShare.STATE);
     }
 
-    /// The smallest heap among the nodes with a replica of the shard.
+    /// Returns the smallest heap size among the nodes that replicate the shard.
     public long smallestHeapBytes(int shard) {
         long limit = limitBytes();
         for (var peer : peers) if (peer.keeps(shard)) limit = Math.min(limit, peer.limitBytes);
         return MemoryShare.STATE.heapBytesFor(limit);
     }
 
-    /// The size of this node's replica.
+    /// Returns the state size of this node's replica of the shard.
     public long bytes(int shard) {
         return parts.get(shard).bytes;
     }
 
-    /// `listener` is called on a shard's lane when the other nodes should not wait for the next report.
+    /// Sets the listener that is called on a shard's lane when its state has grown enough to notify the other nodes
+    /// early.
     public void whenGrown(Runnable listener) {
         whenGrown = listener;
     }
@@ -94,17 +96,18 @@ public final class StateMemory {
         notifiedStepBytes = all.stream().mapToLong(Peer::limitBytes).min().orElse(Long.MAX_VALUE) / NOTIFIED_FRACTION;
     }
 
-    /// The shard's size at its leader. This node's replica may be behind, or it has none.
+    /// Records the state size reported by the shard's leader. This node's replica may lag or not exist.
     public void setReported(int shard, long bytes) {
         parts.get(shard).reportedBytes = bytes;
     }
 
-    /// Says what to set if this node's state is beyond its share.
+    /// Returns a warning with the recommended heap size if this node's state exceeds its share.
     public Optional<String> warning() {
         return account.hasRoom(0) ? Optional.empty() : Optional.of(size().advice());
     }
 
-    /// Throws `OutOfMemoryError` with the heap to set, shortly before the JVM would throw one without it.
+    /// Records a shard's new state. If it nearly exhausts the heap, throws an `OutOfMemoryError` that recommends a
+    /// heap size, before the JVM throws one that does not.
     void setState(int shard, BrokerState state) {
         var part = parts.get(shard);
         part.state = state;
@@ -129,7 +132,8 @@ public final class StateMemory {
         whenGrown.run();
     }
 
-    /// What this node holds, and what it will have once its replicas have caught up.
+    /// Returns the state size that this node holds now, and the size that it will have once its replicas have
+    /// caught up.
     StateSize size() {
         long bytes = 0;
         long held = 0;
@@ -141,7 +145,7 @@ public final class StateMemory {
         return new StateSize(bytes, held);
     }
 
-    /// The room of the fullest node that has a replica of a shard which this node leads.
+    /// Returns the capacity of the fullest node that replicates the shard `led`, which this node leads.
     Room room(int led) {
         int count = config.shards().size();
         long free = limitBytes();
@@ -156,8 +160,8 @@ public final class StateMemory {
         return least;
     }
 
-    /// Why a node cannot hold the state of the replicas that `next` adds to its own; empty if all can. A node that is
-    /// not a member yet has reported no limit, and passes.
+    /// Returns an error message if a node lacks the memory for the replicas that `next` assigns to it, otherwise
+    /// empty. A node that is not a member yet has reported no limit, and passes the check.
     public Optional<String> objection(NodeList before, NodeList next) {
         var limits = new TreeMap<>(Map.of(config.self(), limitBytes()));
         for (var peer : peers) limits.put(peer.node, peer.limitBytes);
@@ -193,14 +197,14 @@ public final class StateMemory {
         return parts.get(shard).state;
     }
 
-    /// For the group's unacknowledged messages on all shards of this node.
+    /// Returns the memory for the group's unacknowledged messages on all shards of this node.
     long deliveryBytes(String group) {
         long bytes = 0;
         for (var part : parts) bytes += part.state.deliveryBytes(group);
         return bytes;
     }
 
-    /// Groups that have unacknowledged messages, counted on each shard of this node.
+    /// Returns the number of groups with unacknowledged messages, summed over this node's shards.
     int backlogCount() {
         int count = 0;
         for (var part : parts)
@@ -208,7 +212,7 @@ public final class StateMemory {
         return count;
     }
 
-    /// See `MemoryBudget.reject`.
+    /// Counts a rejection for lack of state memory, and returns the error message for the client.
     String reject() {
         return account.reject();
     }

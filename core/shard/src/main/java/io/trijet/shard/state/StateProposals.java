@@ -38,21 +38,22 @@ public final class StateProposals {
         this.leadership = leadership;
     }
 
-    /// Responds with `whenSafe` once the change is safe and every live member knows it. Rejects the request if this
-    /// node is not the leader, or the change does not fit into one record or into a replica's memory. If the change
-    /// is stored here but not safe, the response says so.
+    /// Proposes a change, and responds with `whenSafe` once it is committed and visible on every live member.
+    /// Rejects the request if this node is not the leader, or the change does not fit into one record or into a
+    /// replica's memory. If the change is stored locally but not committed, the response says so.
     public void make(StateChange change, Exchange exchange, Response whenSafe) {
         make(List.of(change), exchange, whenSafe);
     }
 
-    /// The same for several, one behind the other: all or none are proposed.
+    /// Proposes several changes in order, either all or none, and responds when the last one's outcome is known.
     public void make(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         var admission = machine.admission();
         if (!appender.isOpen() || admission.admits(changes)) free(changes, exchange, whenSafe);
         else exchange.reject(ResponseCode.SYSTEM_BUSY, admission.reject());
     }
 
-    /// The same for a deletion or a reset, which goes on when the memory budget is used up.
+    /// Like `make`, but without the memory check, so that deletions and resets still work when the budget is
+    /// exhausted.
     public void free(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         if (!waiting.hasRoom(0)) {
             exchange.answer(OVERLOADED);

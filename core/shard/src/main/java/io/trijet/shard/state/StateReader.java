@@ -34,7 +34,7 @@ final class StateReader {
         return bytes.get(LONG, take(8));
     }
 
-    /// A number of things, each of which takes at least one byte.
+    /// Reads an element count, and validates it on the assumption that each element takes at least one byte.
     int count() {
         int count = int32();
         if (count < 0 || count > bytes.byteSize() - at) {
@@ -48,7 +48,7 @@ final class StateReader {
         return block.byteSize() == 0 ? "" : new String(block.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
     }
 
-    /// Without a copy.
+    /// Reads a length-prefixed block without copying it.
     MemorySegment block() {
         int length = count();
         return bytes.asSlice(take(length), length);

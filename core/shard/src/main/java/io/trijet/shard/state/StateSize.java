@@ -10,16 +10,17 @@ import java.util.regex.Pattern;
 public record StateSize(long bytes, long heldBytes) {
     public static final StateSize NONE = new StateSize(0, 0);
 
-    /// State that was admitted for a larger heap, or without a budget, may be far beyond its share. Up to this part of
-    /// the heap a node still runs, so that consumers and operators can make the state smaller.
+    /// The percentage of the heap that state may fill before the node stops. State admitted with a larger heap or
+    /// without a budget can far exceed its share, and the node must run so that consumers and operators can shrink
+    /// it.
     private static final int LOADED_PERCENT = 75;
 
-    /// A checkpoint is measured in parts of this size. Each counts the name of one group and one topic again.
+    /// The chunk size in which a checkpoint is measured. Each chunk counts one group name and one topic name again.
     private static final long MEASURED_BYTES = 1 << 20;
 
     private static final Pattern ADVISED = Pattern.compile("TRIJET_NODE_HEAP=([0-9]{1,9})m");
 
-    /// Measures the state in a checkpoint without holding it.
+    /// Measures the state in a checkpoint without loading all of it into memory.
     public static StateSize of(MemorySegment checkpoint) {
         StateSize[] sum = {NONE};
         var reader = new SnapshotReader(checkpoint, Tuning.STANDARD, state -> {
@@ -43,24 +44,26 @@ public record StateSize(long bytes, long heldBytes) {
         return heldBytes <= heapBytes / 100 * LOADED_PERCENT;
     }
 
-    /// The value of `-Xmx` in MiB with which a node admits so much state, and a little more.
+    /// Returns the `-Xmx` value in MiB with which a node admits `stateBytes` of state, plus some headroom.
     public static long heapMebibytes(long stateBytes) {
         long withReserve = stateBytes + stateBytes / (StateAdmission.RESERVE_FRACTION - 2);
         return optionMebibytes(MemoryShare.STATE.heapBytesFor(withReserve));
     }
 
-    /// The value of `-Xmx` in MiB for so much usable heap: the serial collector keeps a thirtieth for itself.
+    /// Returns the `-Xmx` value in MiB that yields `heapBytes` of usable heap; the serial collector reserves a
+    /// thirtieth.
     public static long optionMebibytes(long heapBytes) {
         return Math.ceilDiv(heapBytes + heapBytes / 29, 1L << 20);
     }
 
-    /// For the operator of a node whose heap is too small.
+    /// Returns the message that recommends a heap size to the operator of a node whose heap is too small.
     public String advice() {
         return "this node's heap is too small for its " + Math.ceilDiv(bytes, 1L << 20)
                 + " MiB of replicated state: start it with TRIJET_NODE_HEAP=" + heapMebibytes(bytes) + "m";
     }
 
-    /// The heap in a text that has an `advice`; 0 for any other.
+    /// Extracts the recommended heap size from a text that contains an `advice` message. Returns 0 if there is
+    /// none.
     public static long advisedMebibytes(String text) {
         var found = ADVISED.matcher(text);
         return found.find() ? Long.parseLong(found.group(1)) : 0;

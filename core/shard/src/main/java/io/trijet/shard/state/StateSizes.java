@@ -19,32 +19,33 @@ import org.jspecify.annotations.Nullable;
 /// The bytes of heap that each item of replicated state takes, with compact object headers and compressed references.
 /// Pure. `StateSizesTest` compares the figures with a real heap.
 public final class StateSizes {
-    /// A node of a `PersistentMap` or a `TreeMap`.
+    /// The size of a `PersistentMap` or `TreeMap` node.
     private static final int ENTRY = 32;
 
-    /// A `Long` or a `QueueKey`.
+    /// The size of a `Long` or a `QueueKey`.
     private static final int SMALL = 16;
 
-    /// A list without its elements.
+    /// The size of a list, excluding its elements.
     private static final int LIST = 32;
 
     private static final int REFERENCE = 4;
 
-    /// A `SizedMap` without its entries.
+    /// The size of a `SizedMap`, excluding its entries.
     private static final int MAP = 40;
 
-    /// An unmodifiable `TreeMap` and its views, without its entries.
+    /// The size of an unmodifiable `TreeMap` and its views, excluding its entries.
     private static final int TREE = 112;
 
     static final int OFFSET = ENTRY + 2 * SMALL;
 
-    /// A `Delivery` in both indexes of its queue.
+    /// The size of a `Delivery` and its entries in both indexes of its queue.
     static final int DELIVERY = 48 + 2 * ENTRY + SMALL;
 
-    /// The time of a lock's last renewal. Only the leader has it, but any replica may become the leader.
+    /// The size of the entry for a lock's last renewal time. Only the leader stores it, but any replica may become
+    /// the leader.
     static final int LOCK_RENEWAL = 80;
 
-    /// A pending transaction, the turns of its checks, and its part of the file that is being written.
+    /// The size of a pending transaction, its `CheckTurns`, and its entry in the snapshot being written.
     static final int TRANSACTION = ENTRY + SMALL + 56 + 48 + 32;
 
     private static final KeySizer<String> NAMES = (name, _) -> ENTRY + text(name);
@@ -73,17 +74,17 @@ public final class StateSizes {
         return MAP + map.bytes();
     }
 
-    /// A lock in a topic in which its group has none yet.
+    /// Returns the size of a group's first lock in a topic.
     public static long lock(String topic, String client) {
         return ENTRY + SMALL + text(topic) + LOCKS.values().applyAsLong(client);
     }
 
-    /// A total of drops with its key. They share their names.
+    /// Returns the size of a drop total and its key, which share their strings.
     public static long drop(DropTable.Key key) {
         return ENTRY + 24 + 40 + text(key.group()) + text(key.topic());
     }
 
-    /// The first watermark of a group.
+    /// Returns the size of a group's first watermark.
     public static long watermark(StateChange.GroupOffset watermark) {
         return ENTRY
                 + MAP
@@ -92,12 +93,12 @@ public final class StateSizes {
                 + text(watermark.queue().topic());
     }
 
-    /// The most that the delivery can come to: each of its messages may get an invisible time of its own.
+    /// Returns the worst-case size of a delivery, in which each of its messages gets its own invisible time.
     static long delivery(Delivery delivery) {
         return delivery.count() * (DELIVERY + text(delivery.attemptId()));
     }
 
-    /// Without its name.
+    /// Returns the size of a topic or group config, excluding its name.
     static long config(NamedConfig<?> config) {
         long bytes = switch (config) {
             case TopicConfig _ -> 40;
@@ -121,7 +122,8 @@ public final class StateSizes {
         return bytes;
     }
 
-    /// A string and its array. All empty strings of the state are one object.
+    /// Returns the size of a string and its array. Empty strings cost nothing, because the state shares one
+    /// instance.
     static long text(String text) {
         if (text.isEmpty()) return 0;
         int width = 1;
@@ -146,7 +148,7 @@ public final class StateSizes {
                         + list(entry.sources(), range -> 56 + text(range.toString())));
     }
 
-    /// The JVM shares small `Integer`s.
+    /// Returns the size of a list of integers. Small `Integer`s cost nothing, because the JVM caches them.
     private static long counts(List<Integer> counts) {
         return list(counts, count -> count > Byte.MAX_VALUE ? SMALL : 0);
     }
@@ -157,7 +159,8 @@ public final class StateSizes {
         return bytes;
     }
 
-    /// The queues of a topic in one map share its name, which takes more than all else that is kept for a queue.
+    /// Sizes queue keys. The queues of a topic in one map share the topic name string, which is larger than all
+    /// other data of a queue.
     private static final class QueueSizer implements KeySizer<QueueKey> {
         @Override
         public long bytes(QueueKey queue, PersistentMap<QueueKey, ?> others) {

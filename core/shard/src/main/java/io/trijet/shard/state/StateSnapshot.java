@@ -28,7 +28,7 @@ public record StateSnapshot(
         return new SnapshotReader(bytes, Tuning.STANDARD, UnaryOperator.identity()).readAll();
     }
 
-    /// Without restoring the state.
+    /// Reads a checkpoint's newest timestamp without restoring the state.
     public static long newestTimestampOf(MemorySegment bytes) {
         return afterFormat(bytes).int64();
     }

@@ -15,7 +15,8 @@ final class StateWriter {
     private byte[] bytes;
     private int length;
 
-    /// Bytes that were moved to a spool, and the lengths of the blocks that began there, by position.
+    /// The number of bytes moved to a spool. `lateLengths` holds the block lengths still to be patched there, by
+    /// position.
     private int moved;
 
     private final Map<Integer, Integer> lateLengths = new TreeMap<>();
@@ -24,12 +25,12 @@ final class StateWriter {
         this(256);
     }
 
-    /// With room for so many bytes, and more when they are needed.
+    /// Creates a buffer with an initial capacity of `expectedBytes`.
     StateWriter(int expectedBytes) {
         bytes = new byte[expectedBytes];
     }
 
-    /// Begins a block whose length is not known yet: returns what `end` is given.
+    /// Starts a block whose length is not known yet. Returns the position to pass to `end`.
     int begin() {
         int32(0);
         return Math.addExact(moved, length);
@@ -46,7 +47,7 @@ final class StateWriter {
         return length;
     }
 
-    /// Moves what is buffered to the spool, which has all that was written before.
+    /// Moves the buffered bytes to the spool, which must hold all earlier bytes.
     void moveTo(Spool spool) throws IOException {
         spool.append(toSegment());
         moved = Math.addExact(moved, length);
@@ -90,7 +91,7 @@ final class StateWriter {
         return this;
     }
 
-    /// What was written, without a copy: nothing may be written afterwards.
+    /// Returns the buffered bytes without copying. Nothing may be written while the result is in use.
     MemorySegment toSegment() {
         return MemorySegment.ofArray(bytes).asSlice(0, length);
     }

@@ -27,14 +27,14 @@ public final class UnacknowledgedMessages {
         return count;
     }
 
-    /// The number of them that were popped more than once.
+    /// Returns the number of unacknowledged messages that were popped more than once.
     public long retriedCount() {
         long count = 0;
         for (var part : parts) count += part.retriedCount();
         return count;
     }
 
-    /// The offset of the oldest message that is not consumed, if the group's offset is `next`.
+    /// Returns the offset of the oldest unconsumed message, given that the group's offset is `next`.
     public long oldestOffset(long next) {
         long oldest = next;
         for (var part : parts) oldest = part.oldestOffset(oldest);
@@ -47,7 +47,7 @@ public final class UnacknowledgedMessages {
                 .findFirst();
     }
 
-    /// The number of them in `[from, end)`.
+    /// Returns the number of unacknowledged messages with offsets in `[from, end)`.
     public long countBetween(long from, long end) {
         long count = 0;
         for (var part : parts)

@@ -7,17 +7,17 @@ import java.util.Optional;
 /// During a rotation the previous secret is also valid.
 public record User(
         String name, String sealedSecret, boolean isSuper, boolean isEnabled, Optional<SecretRotation> rotation) {
-    /// One with a single secret.
+    /// Creates a user with no secret rotation in progress.
     public User(String name, String sealedSecret, boolean isSuper, boolean isEnabled) {
         this(name, sealedSecret, isSuper, isEnabled, Optional.empty());
     }
 
-    /// With another secret; this one's stays valid until then.
+    /// Returns a copy with a new secret. The current secret stays valid until `untilMillis`.
     public User rotated(String newSealed, long untilMillis) {
         return with(newSealed, Optional.of(new SecretRotation(sealedSecret, untilMillis, 0, 0)));
     }
 
-    /// With its newest secret only.
+    /// Returns a copy with only the newest secret, which ends any rotation.
     public User withOneSecret() {
         return with(sealedSecret, Optional.empty());
     }

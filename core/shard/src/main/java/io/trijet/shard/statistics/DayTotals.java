@@ -8,7 +8,7 @@ import io.trijet.environment.Clock;
 public final class DayTotals {
     private static final long DAY_MILLIS = 86_400_000;
 
-    /// Totals at one moment.
+    /// The numbers of messages produced and consumed up to one moment.
     public record Totals(long in, long out) {}
 
     private final Clock clock;
@@ -31,7 +31,8 @@ public final class DayTotals {
         out += messages;
     }
 
-    /// Called every second: a day may have begun. A wall clock that is set back does not begin one again.
+    /// Rolls the totals over if a new day has started. Called every second. Setting the wall clock back does not
+    /// repeat a rollover.
     public void look() {
         long now = dayOf(clock);
         if (now <= day) return;
@@ -44,12 +45,12 @@ public final class DayTotals {
         return new Totals(in, out);
     }
 
-    /// As today began.
+    /// Returns the totals at the start of today.
     public Totals today() {
         return today;
     }
 
-    /// As yesterday began.
+    /// Returns the totals at the start of yesterday.
     public Totals yesterday() {
         return yesterday;
     }

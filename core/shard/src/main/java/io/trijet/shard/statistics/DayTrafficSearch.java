@@ -9,14 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds what had the most traffic over the last day, in steps that yield the lane. Owned by the shard's lane.
+/// Finds the topics, senders and consumer groups with the most traffic over the last day, in steps that yield the lane.
+/// Owned by the shard's lane.
 public final class DayTrafficSearch {
-    /// Of each kind, those with the most bytes.
+    /// The maximum number of results per category, ranked by bytes.
     static final int MAX = 1_000;
-    /// In one step.
+    /// The number of entries processed in one step.
     private static final int AT_ONCE = 200;
 
-    /// Counts that belong to a name; there may be several.
+    /// The traffic counts for a name. Several entries may have the same name.
     record Counted(String name, RollingCounts counts) {}
 
     private final ArrayDeque<Counted> topics;
@@ -34,7 +35,7 @@ public final class DayTrafficSearch {
         this.beat = beat;
     }
 
-    /// Looks at some more. False once all were looked at.
+    /// Processes the next batch of entries. Returns false if none was left.
     public boolean goOn() {
         return addSome(topics, ofTopics) || addSome(senders, ofSenders) || addSome(consumers, ofConsumers);
     }

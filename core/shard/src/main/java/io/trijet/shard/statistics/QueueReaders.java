@@ -9,10 +9,10 @@ import java.util.Optional;
 /// pulled entries are evicted. Owned by the shard's lane.
 public final class QueueReaders {
     static final int MAX_QUEUES = 10_000;
-    /// Without the characters of the names.
+    /// The heap size of an entry, excluding the characters of its names.
     private static final int ENTRY_BYTES = 200;
 
-    /// The address of a connection, and when it pulled.
+    /// A client's connection address, and the time of its pull.
     public record Reader(Address address, long nanos) {}
 
     private record Key(String group, QueueKey queue) {}
@@ -26,7 +26,7 @@ public final class QueueReaders {
                 key -> ENTRY_BYTES + key.group.length() + key.queue.topic().length());
     }
 
-    /// Called every second.
+    /// Evicts entries beyond the count and memory limits. Called every second.
     void trim() {
         readers.evict(_ -> false);
     }

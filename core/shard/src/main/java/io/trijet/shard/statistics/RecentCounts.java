@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// `RecentTable`,
 /// the least recently used ones. Owned by the shard's lane.
 final class RecentCounts<K> {
-    /// A key, without the characters of its names, and counts with a day of samples.
+    /// The heap size of a key and a day of samples, excluding the characters of the key's names.
     private static final int ENTRY_BYTES = 560;
 
     private final RecentTable<K, RollingCounts> byKey;
@@ -36,7 +36,7 @@ final class RecentCounts<K> {
         return null;
     }
 
-    /// All counts of now, also idle ones.
+    /// Returns all current entries, including idle ones.
     List<Map.Entry<K, RollingCounts>> all() {
         return byKey.all();
     }

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// A map that evicts its least recently used entries beyond `max`, and when `TrafficMemory` is short. Owned by the
 /// shard's lane.
 final class RecentTable<K, V> {
-    /// Evicted in one go.
+    /// The maximum number of entries evicted in one call.
     private static final int MAX_AT_ONCE = 5_000;
 
     private final int max;
     private final TrafficMemory memory;
     private final ToIntFunction<K> entryBytes;
-    /// The one that was used last comes last.
+    /// The entries in access order, least recently used first.
     private final LinkedHashMap<K, V> byKey = new LinkedHashMap<>(16, 0.75f, true);
 
     private long bytes;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 /// Like RocketMQ's `StatsItem`, but includes the traffic since the last sample. Samples are closed lazily, on a count
 /// or a query, so an idle instance costs nothing. Owned by the shard's lane.
 public final class RollingCounts {
-    /// What is counted. Calls come first: without any there is nothing else.
+    /// The indexes of the counters in a sample. `CALLS` is first, because all others are 0 if it is.
     private static final int CALLS = 0;
     private static final int MESSAGES = 1;
     private static final int BYTES = 2;
@@ -18,11 +18,12 @@ public final class RollingCounts {
     private static final Window[] WINDOWS = Window.values();
     private static final long[] NOTHING = new long[COUNTS];
 
-    /// Counts within a window, and the seconds in which they came.
+    /// The totals within a window, and the number of seconds that they cover.
     public record Sums(long calls, long messages, long bytes, long millis, double seconds) {}
 
     private final SampleRing[] samples = {SampleRing.NONE, SampleRing.NONE, SampleRing.NONE};
-    /// Of each window the sample that is being taken, without what is in that of a shorter one.
+    /// The current, incomplete sample of each window, excluding counts that are still in a shorter window's current
+    /// sample.
     private final long[] open = new long[WINDOWS.length * COUNTS];
     private int beat;
     private int activeBeat;
@@ -32,8 +33,8 @@ public final class RollingCounts {
         this.activeBeat = beat;
     }
 
-    /// One call with so many messages and bytes, that took so long. `now` may be a little behind that of who
-    /// asked last.
+    /// Records one call with its message count, size and duration. `now` may be slightly behind the time of the
+    /// last query.
     void add(int now, int messages, long bytes, long millis) {
         if (now > beat) closeUntil(now);
         activeBeat = now;
@@ -43,19 +44,19 @@ public final class RollingCounts {
         open[MILLIS] += millis;
     }
 
-    /// True if all sums are 0.
+    /// Returns whether there has been no traffic for a day, so that all sums are 0.
     boolean isIdle(int now) {
         return now - activeBeat > Window.DAY.beats();
     }
 
-    /// `sinceBeat`: the part of a beat that has passed since `now` began, 0 to 1.
+    /// Returns the totals of a window. `sinceBeat` is the elapsed fraction, from 0 to 1, of the 10 s tick `now`.
     Sums sums(Window window, int now, double sinceBeat) {
         if (now > beat) closeUntil(now);
         var sums = new long[COUNTS];
         var complete = samples[window.number()];
         complete.addTo(sums);
         for (int i = 0; i < (window.number() + 1) * COUNTS; i++) sums[i % COUNTS] += open[i];
-        // What is young counts as if it had been there for a whole sample.
+        // A new counter is treated as if it had existed for one full sample period.
         double beats = complete.count() == 0
                 ? window.sampleBeats()
                 : complete.count() * window.sampleBeats() + now % window.sampleBeats() + sinceBeat;
@@ -72,7 +73,7 @@ public final class RollingCounts {
         beat = now;
     }
 
-    /// The open sample of the window ends, and as many without traffic follow it as make `ended`.
+    /// Closes the window's current sample, and appends empty samples for the rest of the `ended` elapsed periods.
     private void close(Window window, int ended) {
         int number = window.number();
         int from = number * COUNTS;

@@ -24,7 +24,7 @@ final class SampleRing {
         return count;
     }
 
-    /// These and one more; without the oldest if there would be more than `max`.
+    /// Returns a ring with the sample appended, dropping the oldest if there would be more than `max`.
     SampleRing with(long[] sample, int max) {
         int from = count < max ? 0 : skip(sample.length);
         int kept = packed.length - from;
@@ -45,7 +45,7 @@ final class SampleRing {
         return at;
     }
 
-    /// Where the second sample begins.
+    /// Returns the byte offset of the second sample.
     private int skip(int counts) {
         if (packed[0] == 0) return 1;
         int at = 0;

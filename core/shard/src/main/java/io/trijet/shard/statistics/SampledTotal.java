@@ -27,12 +27,12 @@ public final class SampledTotal {
         taken = Math.min(taken + 1, samples.length);
     }
 
-    /// The rates per second over 10 s, 1 min and 10 min, separated by spaces as RocketMQ's tools expect.
+    /// Returns the rates per second over 10 s, 1 min and 10 min, separated by spaces as RocketMQ's tools expect.
     public String perSecond() {
         return String.format(Locale.ROOT, "%.1f %.1f %.1f", rate(10), rate(60), rate(SECONDS));
     }
 
-    /// Per second over the last ten seconds.
+    /// Returns the rate per second over the last ten seconds.
     public double lately() {
         return rate(10);
     }

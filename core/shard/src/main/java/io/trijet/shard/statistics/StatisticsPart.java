@@ -4,8 +4,8 @@ package io.trijet.shard.statistics;
 import io.trijet.environment.MemoryBudget;
 import io.trijet.environment.MemoryShare;
 
-/// The parts of the share `STATISTICS` that have a bound of their own. Traffic statistics, whose loss changes no
-/// decision and no alert, get what these leave, see `TrafficMemory`.
+/// The parts of the `STATISTICS` memory share that have their own limit. Traffic statistics, whose loss affects no
+/// decision or alert, get the remainder; see `TrafficMemory`.
 public enum StatisticsPart {
     QUOTAS(50),
     /// The queues on which a consumer group makes no progress.

@@ -37,8 +37,8 @@ public final class TrafficCounters {
         days = new DayTotals(clock);
     }
 
-    /// One request's messages were appended to this topic: to one of the broker's own if they wait there, and once
-    /// more to the real one when they arrive.
+    /// Counts the messages that one request appended to a topic. Messages that wait in an internal topic are
+    /// counted there, and again when they reach their real topic.
     public void in(String topic, int messages, long bytes) {
         in.add(messages);
         bytesIn += bytes;
@@ -47,25 +47,26 @@ public final class TrafficCounters {
         if (topic.equals(Names.TIMER_TOPIC) || topic.equals(Names.SCHEDULE_TOPIC)) delayed.add(messages);
     }
 
-    /// The same messages came from this producer.
+    /// Attributes appended messages to their producer.
     public void sentBy(TrafficStatistics.Producer producer, int messages, long bytes) {
         statistics.sentBy(producer, messages, bytes);
     }
 
-    /// A message that waited for its time arrived in its topic.
+    /// Counts a delayed message that was delivered to its topic.
     public void delivered(String topic, long bytes) {
         delivered.add(1);
         in(topic, 1, bytes);
     }
 
-    /// A consumer of the group could not process a message, and this copy was appended, possibly with a delay.
+    /// Counts a message that a consumer of the group sent back. `copy` is the message that was appended, possibly
+    /// with a delay.
     public void sentBack(String group, MessageDraft copy, long bytes) {
         var origin = copy.properties().get(PropertyNames.RETRY_TOPIC).orElseThrow();
         statistics.sentBack(group, origin);
         in(copy.topic(), 1, bytes);
     }
 
-    /// One pull was answered with messages, whose reading began at `begunNanos`.
+    /// Counts a pull that returned messages. `begunNanos` is when reading them started.
     public void out(String group, QueueKey queue, int messages, long bytes, long begunNanos) {
         long millis = (clock.nanos() - begunNanos) / 1_000_000;
         out.add(messages);
@@ -76,13 +77,13 @@ public final class TrafficCounters {
         if (!Names.isSystemTopic(queue.topic())) days.out(messages);
     }
 
-    /// One pull was answered without messages.
+    /// Counts a pull that returned no messages.
     public void missed() {
         pulls.add(1);
         missedPulls.add(1);
     }
 
-    /// Every second.
+    /// Samples all counters and evicts stale entries. Called every second.
     public void sample() {
         totals.forEach(SampledTotal::sample);
         statistics.sample();
@@ -90,42 +91,42 @@ public final class TrafficCounters {
         days.look();
     }
 
-    /// The replica is closed: its memory returns to the budget.
+    /// Releases the statistics' memory to the budget when the replica is closed.
     public void close() {
         memory.account().set(0);
     }
 
-    /// Messages that were appended.
+    /// Returns the counter of appended messages.
     public SampledTotal in() {
         return in;
     }
 
-    /// Messages that were appended to wait for their time.
+    /// Returns the counter of scheduled delayed messages.
     public SampledTotal delayed() {
         return delayed;
     }
 
-    /// Those whose time came.
+    /// Returns the counter of delivered delayed messages.
     public SampledTotal delivered() {
         return delivered;
     }
 
-    /// Messages that were handed to consumers.
+    /// Returns the counter of messages returned to consumers.
     public SampledTotal out() {
         return out;
     }
 
-    /// Pulls that were answered.
+    /// Returns the counter of completed pulls.
     public SampledTotal pulls() {
         return pulls;
     }
 
-    /// Those that were answered with messages.
+    /// Returns the counter of pulls that returned messages.
     public SampledTotal foundPulls() {
         return foundPulls;
     }
 
-    /// Those that were answered without.
+    /// Returns the counter of pulls that returned no messages.
     public SampledTotal missedPulls() {
         return missedPulls;
     }
@@ -134,12 +135,12 @@ public final class TrafficCounters {
         return bytesIn;
     }
 
-    /// The longest time that reading one answer's messages took.
+    /// Returns the longest time spent reading the messages for one pull response.
     public long longestPullMillis() {
         return longestPullMillis;
     }
 
-    /// By topic and consumer group, over the last minute, hour and day.
+    /// Returns the traffic by topic and consumer group, over the last minute, hour and day.
     public TrafficStatistics statistics() {
         return statistics;
     }
@@ -148,7 +149,7 @@ public final class TrafficCounters {
         return readers;
     }
 
-    /// By days.
+    /// Returns the daily message totals.
     public DayTotals days() {
         return days;
     }

@@ -5,6 +5,6 @@ package io.trijet.shard.statistics;
 public enum TrafficKind {
     MESSAGES,
     BYTES,
-    /// How long the calls took.
+    /// The duration of the calls, in milliseconds.
     MILLIS
 }

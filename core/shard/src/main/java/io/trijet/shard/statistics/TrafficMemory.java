@@ -11,7 +11,8 @@ import java.util.function.IntSupplier;
 /// When the share is nearly full, the tables of all shards evict their least recently used entries, but none goes below
 /// its minimum: so a flood of names in one table cannot empty the others. Owned by the shard's lane.
 public final class TrafficMemory {
-    /// Those of `TrafficStatistics` and `QueueReaders`.
+    /// The assumed number of tables in `TrafficStatistics` and `QueueReaders`, which determines each table's
+    /// minimum size.
     private static final int TABLES_PER_SHARD = 7;
 
     private final MemoryAccount account;
@@ -28,7 +29,8 @@ public final class TrafficMemory {
         return account;
     }
 
-    /// A tenth of the share stays free, for what grows until the other shards evict.
+    /// Returns whether a table of this size must evict entries. A tenth of the share is kept free, as headroom
+    /// until the other shards evict.
     boolean mustShrink(long tableBytes) {
         return !account.hasRoom(shareBytes / 10)
                 && tableBytes > shareBytes / 5 / TABLES_PER_SHARD / shardCount.getAsInt();

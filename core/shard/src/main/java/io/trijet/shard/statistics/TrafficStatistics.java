@@ -17,33 +17,34 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane. Counting is a look-up and a few additions.
 public final class TrafficStatistics {
-    /// Topics that are counted, senders, and pairs of consumer group and topic: those with traffic last.
+    /// The maximum number of tracked topics, of senders, and of group and topic pairs. The most recently active
+    /// ones are kept.
     public static final int MAX_KEYS = 30_000;
 
-    /// Pairs of consumer group and queue.
+    /// The maximum number of tracked pairs of consumer group and queue.
     public static final int MAX_QUEUES = 10_000;
 
-    /// Combinations of topic, sender and host.
+    /// The maximum number of tracked combinations of topic, sender and host.
     public static final int MAX_PRODUCERS = 5_000;
 
-    /// Consumer groups with failed messages.
+    /// The maximum number of tracked consumer groups with failed messages.
     private static final int MAX_FAILING = 5_000;
 
     static final int MAX_LISTED = 200;
     private static final int MAX_CHARS = 255;
 
-    /// `sender` is a user or, without users, a producer group. Clients may call themselves anything: of a long name the
-    /// beginning counts.
+    /// The key for a producer's traffic. `sender` is a user or, without users, a producer group. Clients choose
+    /// this name, so a long one is truncated.
     public record Producer(String topic, String sender, String host) {
         public Producer {
             if (sender.length() > MAX_CHARS) sender = sender.substring(0, MAX_CHARS);
         }
     }
 
-    /// Messages of a queue that a consumer group got.
+    /// The key for the messages that a consumer group received from a queue.
     private record QueueConsumption(String group, QueueKey queue) {}
 
-    /// Messages of a topic that a consumer group got or sent back.
+    /// The key for the messages of a topic that a consumer group received or sent back.
     private record Consumption(String group, String topic) {}
 
     private final Clock clock;
@@ -60,14 +61,14 @@ public final class TrafficStatistics {
     private final RecentCounts<String> failures;
     private final RecentCounts<String> endedPops;
     private final RecentCounts<QueueConsumption> queueConsumptions;
-    /// As of the last second.
+    /// The number of 10 s ticks since startup, updated every second.
     private int beat;
 
     public TrafficStatistics(Clock clock, TrafficMemory memory) {
         this.clock = clock;
         startNanos = clock.nanos();
         topics = new RecentCounts<>(MAX_KEYS, memory, String::length);
-        // A sender's name may have characters of two bytes.
+        // A sender's name may need two bytes per character.
         senders = new RecentCounts<>(MAX_KEYS, memory, sender -> 2 * sender.length());
         producers = new RecentCounts<>(
                 MAX_PRODUCERS, memory, one -> one.topic.length() + 2 * one.sender.length() + one.host.length());
@@ -81,7 +82,7 @@ public final class TrafficStatistics {
                 one -> one.group.length() + one.queue.topic().length());
     }
 
-    /// Called every second.
+    /// Advances the current tick and evicts idle entries. Called every second.
     public void sample() {
         beat = (int) beats();
         topics.forgetIdle(beat);
@@ -94,20 +95,20 @@ public final class TrafficStatistics {
         queueConsumptions.forgetIdle(beat);
     }
 
-    /// One request's messages were stored.
+    /// Counts the messages that one request stored in a topic.
     public void put(String topic, int messages, long bytes) {
         put.add(beat, messages, bytes, 0);
         if (!Names.isSystemTopic(topic)) putByUsers.add(beat, messages, bytes, 0);
         topics.of(topic, beat).add(beat, messages, bytes, 0);
     }
 
-    /// The producer has sent them.
+    /// Attributes stored messages to their producer.
     public void sentBy(Producer producer, int messages, long bytes) {
         senders.of(producer.sender, beat).add(beat, messages, bytes, 0);
         producers.of(producer, beat).add(beat, messages, bytes, 0);
     }
 
-    /// Who has sent to the topic within the last day: the `MAX_LISTED` that did so last.
+    /// Returns the producers that sent to the topic within the last day, limited to the `MAX_LISTED` most recent.
     public TopicProducers producersOf(String topic) {
         return new TopicProducers(producers.all().reversed().stream()
                 .filter(each -> each.getKey().topic.equals(topic))
@@ -120,7 +121,7 @@ public final class TrafficStatistics {
                 .toList());
     }
 
-    /// One pull was answered with messages after so many milliseconds.
+    /// Counts a pull that returned messages and took `millis`.
     public void got(String group, QueueKey queue, int messages, long bytes, long millis) {
         var topic = queue.topic();
         got.add(beat, messages, bytes, millis);
@@ -138,29 +139,29 @@ public final class TrafficStatistics {
         endedPops.of(group, beat).add(beat, 1, 0, 0);
     }
 
-    /// Messages were popped again, so their previous attempts have failed.
+    /// Counts messages that were popped again, which means that their previous attempts failed.
     public void redelivered(String group, int messages) {
         if (messages == 0) return;
         endedPops.of(group, beat).add(beat, messages, 0, 0);
         failures.of(group, beat).add(beat, messages, 0, 0);
     }
 
-    /// Messages that the group sent back or popped again in the last minute.
+    /// Returns the number of messages that the group sent back or popped again in the last minute.
     public long failures(String group) {
         return ofMinute(failures.find(group, beat));
     }
 
-    /// Messages that the group acknowledged or popped again in the last minute.
+    /// Returns the number of messages that the group acknowledged or popped again in the last minute.
     public long endedPops(String group) {
         return ofMinute(endedPops.find(group, beat));
     }
 
-    /// Messages of the topic that the group got in the last minute.
+    /// Returns the number of the topic's messages that the group received in the last minute.
     public long gotCount(String group, String topic) {
         return ofMinute(consumptions.find(new Consumption(group, topic), beat));
     }
 
-    /// The groups with the most failures in the last minute.
+    /// Returns up to `max` groups with the most failures in the last minute.
     public List<String> groupsWithFailures(int max) {
         return failures.all().stream()
                 .map(each -> Map.entry(each.getKey(), ofMinute(each.getValue())))
@@ -177,7 +178,7 @@ public final class TrafficStatistics {
                 : span(counts, Window.MINUTE, TrafficKind.MESSAGES).sum();
     }
 
-    /// The next topic of that name begins with nothing.
+    /// Removes a deleted topic's statistics, so that a new topic of the same name starts from zero.
     public void topicDeleted(String topic) {
         topics.forget(topic::equals);
         producers.forget(one -> one.topic.equals(topic));
@@ -186,7 +187,8 @@ public final class TrafficStatistics {
         queueConsumptions.forget(one -> one.queue().topic().equals(topic));
     }
 
-    /// What had the most traffic over the last day, without topics of retries, dead letters and the broker itself.
+    /// Creates a search for the busiest topics, senders and groups of the last day. The topic ranking excludes
+    /// retry, dead-letter and system topics.
     public DayTrafficSearch ofDay() {
         return new DayTrafficSearch(
                 topics.all().stream()
@@ -206,12 +208,12 @@ public final class TrafficStatistics {
         return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent();
     }
 
-    /// Messages that were put into the topic per second of the last minute.
+    /// Returns the messages per second produced to the topic over the last minute.
     public double putPerSecond(String topic) {
         return perSecond(topics.find(topic, beat));
     }
 
-    /// Messages of the topic that the group got per second of the last minute.
+    /// Returns the messages per second that the group received from the topic over the last minute.
     public double gotPerSecond(String group, String topic) {
         return perSecond(consumptions.find(new Consumption(group, topic), beat));
     }
@@ -222,32 +224,33 @@ public final class TrafficStatistics {
                 : span(counts, Window.MINUTE, TrafficKind.MESSAGES).tps();
     }
 
-    /// What was put into the topic; empty if nothing was lately.
+    /// Returns the topic's produce statistics, or empty if it had no recent traffic.
     public Optional<BrokerStats> ofTopic(String topic, TrafficKind figure) {
         return stats(topics.find(topic, beat), figure);
     }
 
-    /// What the group got of the topic; empty if nothing lately.
+    /// Returns the group's consume statistics for the topic, or empty if there was no recent traffic.
     public Optional<BrokerStats> ofConsumer(String group, String topic, TrafficKind figure) {
         return stats(consumptions.find(new Consumption(group, topic), beat), figure);
     }
 
-    /// What the group got of the queue; empty if nothing lately.
+    /// Returns the group's consume statistics for the queue, or empty if there was no recent traffic.
     public Optional<BrokerStats> ofConsumer(String group, QueueKey queue, TrafficKind figure) {
         return stats(queueConsumptions.find(new QueueConsumption(group, queue), beat), figure);
     }
 
-    /// The messages of the topic that the group sent back; empty if it did not lately.
+    /// Returns the statistics of the topic's messages that the group sent back, or empty if there were none
+    /// recently.
     public Optional<BrokerStats> ofSentBack(String group, String topic) {
         return stats(sentBack.find(new Consumption(group, topic), beat), TrafficKind.MESSAGES);
     }
 
-    /// All messages that were put.
+    /// Returns the statistics of all produced messages.
     public BrokerStats ofPut(boolean withSystemTopics) {
         return figures(withSystemTopics ? put : putByUsers, TrafficKind.MESSAGES);
     }
 
-    /// All messages that were got.
+    /// Returns the statistics of all consumed messages.
     public BrokerStats ofGot(boolean withSystemTopics) {
         return figures(withSystemTopics ? got : gotByUsers, TrafficKind.MESSAGES);
     }
@@ -274,7 +277,7 @@ public final class TrafficStatistics {
         return new BrokerStats.Span(sum, sum / sums.seconds(), sums.calls() == 0 ? 0 : (double) sum / sums.calls());
     }
 
-    /// Time since the start.
+    /// Returns the time since startup, in units of `Window.BEAT`.
     private double beats() {
         return (double) (clock.nanos() - startNanos) / Window.BEAT.toNanos();
     }

@@ -9,10 +9,10 @@ public enum Window {
     HOUR(1, 60, 6),
     DAY(2, 360, 24);
 
-    /// The shortest sample; time is counted in these.
+    /// The length of a tick: the shortest sample period, and the unit in which time is counted.
     static final Duration BEAT = Duration.ofSeconds(10);
 
-    /// Windows are numbered from the shortest on.
+    /// The window's index, starting with 0 for the shortest.
     private final int number;
 
     private final int sampleBeats;
@@ -28,12 +28,12 @@ public enum Window {
         return number;
     }
 
-    /// Beats in one sample.
+    /// Returns the length of one sample, in 10 s ticks.
     int sampleBeats() {
         return sampleBeats;
     }
 
-    /// Samples that are complete; one more is being taken.
+    /// Returns the number of complete samples retained, which excludes the sample in progress.
     int keptSamples() {
         return samples - 1;
     }

@@ -15,7 +15,7 @@ public final class DelayRules {
 
     private DelayRules() {}
 
-    /// What is wrong with the delay that a producer asks for; empty if nothing is.
+    /// Validates the delay that a producer requests. Returns an error message, or empty if it is valid.
     public static Optional<String> fault(Delay delay, DelayLimits limits, long nowMillis) {
         if (delay instanceof Delay.Illegal(var why)) return Optional.of(why);
         boolean isTooLong = delay instanceof Delay.Until(long due)
@@ -25,7 +25,7 @@ public final class DelayRules {
                 + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise the limit");
     }
 
-    /// Empty for what is delivered at once.
+    /// Returns the delivery time for a delay, or empty if the message is delivered immediately.
     public static Optional<Schedule> schedule(Delay delay, DelayLimits limits, long nowMillis) {
         return switch (delay) {
             case Delay.None _, Delay.Illegal _ -> Optional.empty();
@@ -40,14 +40,14 @@ public final class DelayRules {
                 nowMillis + limits.levels().of(level).toMillis());
     }
 
-    /// The level at which a message waits that a consumer failed with `tries` times before; `asked` 0 leaves it
-    /// to the broker.
+    /// Returns the delay level for a message that has already failed `tries` times. `asked` is the level that the
+    /// consumer requested; 0 lets the broker choose.
     public static int retryLevel(int asked, int tries) {
         return asked > 0 ? asked : FIRST_RETRY_LEVEL + tries;
     }
 
-    /// When a remoting consumer gets a message again that it has sent back for the `retry`-th time, counted from 1.
-    /// Unless its group or `retry-delay` says otherwise, the message names the level.
+    /// Returns the redelivery time of a message that a remoting consumer has sent back for the `retry`-th time,
+    /// counted from 1. The group's retry policy or `retry-delay` overrides the message's delay level.
     public static Optional<Schedule> retry(
             MessageProperties properties, int retry, GroupConfig group, DelayLimits limits, long nowMillis) {
         var own = ownRetryMillis(group, limits);
@@ -56,8 +56,8 @@ public final class DelayRules {
         return millis == 0 ? Optional.empty() : Optional.of(new Schedule(FIRST_RETRY_LEVEL, nowMillis + millis));
     }
 
-    /// The delays that version 5 consumers of the group apply themselves, by retry; the last one counts for all further
-    /// retries. Where the levels count they begin with the first, as in RocketMQ.
+    /// Returns the delay for each retry, which the group's version 5 consumers apply themselves; the last one
+    /// repeats for all further retries. If the delay levels apply, they start at level 1, as in RocketMQ.
     public static List<Long> retryMillis(GroupConfig group, DelayLimits limits) {
         return ownRetryMillis(group, limits)
                 .orElseGet(() -> limits.levels().delays().stream()

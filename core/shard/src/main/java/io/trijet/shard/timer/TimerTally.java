@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 /// needs no
 /// memory. Timers for a deleted topic do not count, because they are never delivered.
 public final class TimerTally {
-    /// An entry of the map, without the characters of its names.
+    /// The heap size of a map entry, excluding the characters of its names.
     private static final int ENTRY_HEAP_BYTES = 192;
 
     /// A number of messages, and the bytes that they take in the log.
@@ -33,7 +33,8 @@ public final class TimerTally {
         }
     }
 
-    /// The topic that a message is delivered to, and the topic that a retry came from, or "".
+    /// The `topic` to which a message is delivered and, for a retry, its original topic; otherwise `origin` is
+    /// empty.
     public record Destination(String topic, String origin) implements Comparable<Destination> {
         @Override
         public int compareTo(Destination other) {
@@ -48,13 +49,13 @@ public final class TimerTally {
 
     /// The amounts by destination at one moment. Immutable and thread-safe.
     public record Snapshot(PersistentMap<Destination, Amount> amounts, boolean isKnown) {
-        /// The delayed messages for a topic; for a retry topic, all waiting retries of its group.
+        /// Returns the amount of delayed messages for a topic; for a retry topic, all pending retries of its group.
         public Optional<Amount> to(String topic) {
             if (!isKnown) return Optional.empty();
             return Optional.of(of(topic).values().stream().reduce(Amount.NONE, Amount::plus));
         }
 
-        /// The waiting retries of a group by original topic, which is "" if a message names none.
+        /// Returns a group's pending retries by original topic, which is an empty string if a message names none.
         public Optional<SortedMap<String, Amount>> retries(String group) {
             if (!isKnown) return Optional.empty();
             var byOrigin = new TreeMap<String, Amount>();
@@ -72,11 +73,12 @@ public final class TimerTally {
     private PersistentMap<Destination, Amount> amounts = PersistentMap.empty();
     private Amount total = Amount.NONE;
     private long largestBytes;
-    /// Whether the count has visited every timer.
+    /// True once the counting scan has visited every timer.
     private boolean isVisited;
 
     private int unreadableCount;
-    /// The number of timers at which the destinations were dropped for lack of memory; 0 while they are kept.
+    /// The timer count at which the per-destination amounts were discarded for lack of memory; 0 while they are
+    /// kept.
     private long overflowCount;
 
     public TimerTally(MemoryAccount memory, LongSupplier maxHeapBytes) {
@@ -84,7 +86,7 @@ public final class TimerTally {
         this.maxHeapBytes = maxHeapBytes;
     }
 
-    /// Whether all queries have a result.
+    /// Returns whether both the total and the per-destination amounts are known.
     public boolean isKnown() {
         return total().isPresent() && overflowCount == 0;
     }
@@ -93,17 +95,18 @@ public final class TimerTally {
         return isVisited && unreadableCount == 0 ? Optional.of(total) : Optional.empty();
     }
 
-    /// The number of timers that `counted` lacks because their messages are corrupt; empty during the count.
+    /// Returns the number of timers missing from `counted` because their messages are corrupt; empty while counting
+    /// is in progress.
     public OptionalInt uncounted() {
         return isVisited ? OptionalInt.of(unreadableCount) : OptionalInt.empty();
     }
 
-    /// The total so far, which is a lower bound while the timers are being counted.
+    /// Returns the total so far, which is a lower bound while the timers are being counted.
     public Amount counted() {
         return total;
     }
 
-    /// No counted message is larger.
+    /// Returns an upper bound on the size of any counted message.
     public long largestBytes() {
         return largestBytes;
     }
@@ -112,9 +115,9 @@ public final class TimerTally {
         return new Snapshot(amounts, isKnown());
     }
 
-    // ---- Counting. A method that returns false asks for a new count.
+    // ---- Counting. If a method returns false, the caller must recount.
 
-    /// A new count begins.
+    /// Resets the tally for a recount.
     public void clear() {
         dropDestinations();
         total = Amount.NONE;
@@ -123,12 +126,12 @@ public final class TimerTally {
         isVisited = false;
     }
 
-    /// Every pending timer was added.
+    /// Marks the count as complete: every pending timer has been added.
     public void complete() {
         completeExcept(0);
     }
 
-    /// Every pending timer was added, except for so many whose messages are corrupt.
+    /// Marks the count as complete, except for `count` timers whose messages are corrupt.
     public void completeExcept(int count) {
         isVisited = true;
         unreadableCount = count;
@@ -142,14 +145,16 @@ public final class TimerTally {
         dropDestinations();
     }
 
-    /// False if the timer was never added, or if so few are left that their destinations may fit into memory again.
+    /// Removes a timer. Returns false if a recount is needed: the timer was never added, or so few remain that
+    /// their destinations may fit in memory again.
     public boolean remove(Destination destination, long bytes) {
         if (overflowCount == 0 && !amounts.containsKey(destination)) return false;
         change(destination, new Amount(1, bytes).negated());
         return overflowCount == 0 || total.count > overflowCount / 2;
     }
 
-    /// Removes the timers for a topic. False if it is not known which these are.
+    /// Removes the timers for a topic. Returns false if a recount is needed, because the per-destination amounts
+    /// were discarded.
     public boolean removeAll(String topic) {
         snapshot().of(topic).forEach((destination, amount) -> change(destination, amount.negated()));
         return overflowCount == 0;

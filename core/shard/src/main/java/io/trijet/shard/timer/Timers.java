@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /// Delayed messages of a shard: their index, tally, clock and limits. Owned by the shard's lane.
 public record Timers(TimerIndex index, TimerTally tally, Clock clock, Supplier<DelayLimits> live) {
-    /// Those of now.
+    /// Returns the current limits.
     public DelayLimits limits() {
         return live.get();
     }

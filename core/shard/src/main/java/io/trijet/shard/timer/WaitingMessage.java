@@ -26,17 +26,17 @@ public final class WaitingMessage {
 
     private WaitingMessage() {}
 
-    /// Whether the sender asks for a delay, or for a time.
+    /// Returns whether the properties request a delay or a delivery time.
     public static boolean isAskedFor(MessageProperties properties) {
         return properties.containsAny(DELAYS);
     }
 
-    /// Whether messages of this topic may wait.
+    /// Returns whether this is a system topic that holds pending delayed messages.
     public static boolean isTopic(String topic) {
         return topic.equals(Names.SCHEDULE_TOPIC) || topic.equals(Names.TIMER_TOPIC);
     }
 
-    /// How a message is stored that is delivered later.
+    /// Converts a message to the form in which it is stored until its delivery time.
     public static MessageDraft of(MessageDraft message, Schedule schedule) {
         boolean hasLevel = schedule.level() > 0;
         var properties = message.properties()
@@ -50,7 +50,7 @@ public final class WaitingMessage {
                 : message.movedTo(Names.TIMER_TOPIC, 0, properties);
     }
 
-    /// The properties without those that request a delay.
+    /// Returns the properties without those that request a delay.
     public static MessageProperties withoutDelay(MessageProperties properties) {
         if (!isAskedFor(properties)) return properties;
         var editor = properties.edit();
@@ -58,8 +58,8 @@ public final class WaitingMessage {
         return editor.build();
     }
 
-    /// What consumers get when the time has come, with the delay that was asked for: they may go by it.
-    /// `position` is where the waiting one stands.
+    /// Builds the message to deliver when the pending message at `position` is due. It keeps the delay properties,
+    /// because consumers may rely on them.
     public static MessageDraft delivered(StoredMessage waiting, long position) {
         var properties = waiting.properties();
         var topic = properties.get(PropertyNames.REAL_TOPIC).orElseThrow();
@@ -68,12 +68,12 @@ public final class WaitingMessage {
         return successor(waiting, position, topic, queueId, properties, waiting.body());
     }
 
-    /// The same message once more, so that the log can let go of the old one.
+    /// Builds a copy of a pending message, so that the log can delete the original.
     public static MessageDraft again(StoredMessage waiting, long position) {
         return successor(waiting, position, waiting.topic(), waiting.queueId(), waiting.properties(), waiting.body());
     }
 
-    /// The note that it is never delivered.
+    /// Builds the marker that cancels a pending message's delivery.
     public static MessageDraft recalled(StoredMessage waiting, long position) {
         var due = waiting.properties().get(PropertyNames.TIMER_DUE_MILLIS).orElseThrow();
         var key = waiting.properties().get(PropertyNames.UNIQUE_KEY).orElse("");
@@ -106,20 +106,21 @@ public final class WaitingMessage {
                 body);
     }
 
-    /// The timer of a message at `position`, if it waits.
+    /// Returns the timer of the message at `position`, or empty if it is not a pending delayed message.
     public static Optional<TimerKey> timer(String topic, long position, MessageProperties properties) {
         if (!isTopic(topic) || !properties.contains(PropertyNames.REAL_TOPIC)) return Optional.empty();
         return due(properties).map(due -> new TimerKey(due, position));
     }
 
-    /// The timer that a message ends; 0 stands for no reference.
+    /// Returns the timer that a message ends, if any. `reference` is the pending message's position, or 0 for none.
     public static Optional<TimerKey> ended(int sysFlag, long reference, MessageProperties properties) {
         boolean isTransaction = (sysFlag & MessageSysFlag.TRANSACTION_MASK) != 0;
         if (reference <= 0 || isTransaction) return Optional.empty();
         return due(properties).map(due -> new TimerKey(due, reference));
     }
 
-    /// What is not written by a broker may have anything there.
+    /// Parses the due time. Returns empty if it is missing or malformed, which is possible if a broker did not
+    /// write it.
     private static Optional<Long> due(MessageProperties properties) {
         try {
             return properties.get(PropertyNames.TIMER_DUE_MILLIS).map(Long::parseLong);

@@ -21,11 +21,11 @@ public final class BrokerTopics {
     private final NodeConfig config;
     private final String broker;
     private final Supplier<? extends Catalog> catalog;
-    /// Topics that only other broker names have by themselves, and for how many broker names that was found.
+    /// The built-in topics that only other shards have, cached for `brokerCount` shards.
     private SortedMap<String, TopicConfig> ofOthers = Collections.emptySortedMap();
 
     private int brokerCount;
-    /// What `system` was made for.
+    /// The auto-creation settings for which `system` was built.
     private AutoCreation creation;
     private SortedMap<String, TopicConfig> system;
 
@@ -37,7 +37,7 @@ public final class BrokerTopics {
         system = system(creation);
     }
 
-    /// Those of the broker name `broker`.
+    /// Returns the topics of the shard named `broker`.
     public static BrokerTopics of(NodeConfig config, String broker, Supplier<? extends Catalog> catalog) {
         return new BrokerTopics(config, broker, () -> catalog.get().of(broker));
     }
@@ -47,8 +47,8 @@ public final class BrokerTopics {
                 SystemTopics.of(config.cluster(), broker, offered.topics(), offered.topicQueues()));
     }
 
-    /// The topic whose queues are used here. Also one that belongs to another broker name: a client whose route
-    /// is old may still use it here.
+    /// Returns the config for serving a topic on this shard, or null. Also finds other shards' built-in topics,
+    /// because a client with a stale route may still use them here.
     public @Nullable TopicConfig find(String name) {
         var own = own(name);
         return own == null ? ofOthers().get(name) : own;
@@ -64,18 +64,18 @@ public final class BrokerTopics {
         return ofOthers;
     }
 
-    /// The topic as exposed to routes and tools; null if the shard does not have it.
+    /// Returns the topic as exposed to routes and tools, or null if the shard does not have it.
     public @Nullable TopicConfig own(String name) {
         var created = known().topic(name);
         return created == null ? system().get(name) : created;
     }
 
-    /// True for a topic that a broker has by itself, or keeps for itself.
+    /// Returns whether the topic is built in, or reserved for the broker's internal use.
     public boolean isSystem(String name) {
         return system().containsKey(name) || ofOthers().containsKey(name) || Names.isSystemTopic(name);
     }
 
-    /// The system topics, by name.
+    /// Returns the system topics, by name.
     public SortedMap<String, TopicConfig> system() {
         var now = config.settings().creation();
         if (!now.equals(creation)) {
@@ -85,19 +85,19 @@ public final class BrokerTopics {
         return system;
     }
 
-    /// Every topic of the broker name, by name.
+    /// Returns all topics of the shard, sorted by name.
     public Collection<TopicConfig> all() {
         var all = new TreeMap<>(system());
         for (var topic : known().topics()) all.put(topic.name(), topic);
         return all.values();
     }
 
-    /// Topics that somebody created, on any broker name.
+    /// Returns the number of topics in the catalog, across all shards.
     public int createdCount() {
         return known().topicCount();
     }
 
-    /// Counts the changes of topics.
+    /// Returns a version number that increases with each change of topics.
     public long version() {
         return known().topicsVersion();
     }

@@ -30,7 +30,7 @@ public final class ClusterTopics {
         return byBroker;
     }
 
-    /// What each broker name that has the topic has, in the order of their numbers.
+    /// Returns the topic's config on each shard that has it, ordered by shard number.
     public SequencedMap<String, TopicConfig> onEach(String topic) {
         var found = new LinkedHashMap<String, TopicConfig>();
         byBroker().forEach((broker, topics) -> {
@@ -40,19 +40,19 @@ public final class ClusterTopics {
         return found;
     }
 
-    /// The topics of the one broker name that is asked, or those that any has, by name.
+    /// Returns the topics of the shards in `scope`, sorted by name.
     public Collection<TopicConfig> all(BrokerScope scope) {
         return scope.names().size() == 1 ? of(scope.names().getFirst()).all() : all();
     }
 
-    /// The topics that any broker name has, by name: as the first has it that has it.
+    /// Returns the topics of all shards, sorted by name. Each has the config of the first shard that has the topic.
     public Collection<TopicConfig> all() {
         var all = systemByName();
         for (var topic : catalog.get().whole().topics()) all.put(topic.name(), topic);
         return all.values();
     }
 
-    /// Those that broker names have by themselves, by name.
+    /// Returns the built-in topics of all shards, sorted by name.
     public Collection<TopicConfig> system() {
         return systemByName().values();
     }
@@ -63,7 +63,7 @@ public final class ClusterTopics {
         return system;
     }
 
-    /// Those of one broker name.
+    /// Returns the topics of one shard.
     public BrokerTopics of(String broker) {
         var topics = byBroker().get(broker);
         if (topics == null)

@@ -22,16 +22,16 @@ import java.util.TreeSet;
 /// `KeyPlacement` needs to leave the other keys where they are. Nothing is recorded below `FeatureLevel.OWNERSHIP`:
 /// nodes of earlier versions would place keys differently.
 public record FifoQueues(NodeConfig config, BrokerState state) {
-    /// The namespace of key values that has the original sets, by topic. Clients do not change it.
+    /// The key-value namespace that holds each topic's original queue set. Clients do not change it.
     public static final String NAMESPACE = "TRIJET_ORIGINAL_QUEUES";
 
-    /// Whether any broker name has the topic as a FIFO topic.
+    /// Returns whether the topic is a FIFO topic on any shard.
     public boolean isFifo(String topic) {
         return TopicConfig.isAnyFifo(
                 state.catalog().topicOnEach(config.shards(), topic).values());
     }
 
-    /// The topic's queues as routes have them, by the numbers of the broker names.
+    /// Returns the topic's queues as advertised in routes, ordered by shard number.
     public List<QueueCounts> queues(String topic) {
         var queues = new ArrayList<QueueCounts>();
         var onEach = state.catalog().topicOnEach(config.shards(), topic);
@@ -44,7 +44,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return queues;
     }
 
-    /// A node may learn of a new broker name before its state has the record that keeps FIFO topics off it.
+    /// Returns whether the shard is still being added. Also checks the state, because a node may learn of a new
+    /// shard before it applies the record that keeps FIFO topics off that shard.
     private boolean isComing(String broker) {
         int number = config.shardNumber(broker);
         if (config.added().of(number).isEmpty()) return false;
@@ -53,7 +54,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
                         .noneMatch(shard -> shard.name().equals(broker) && shard.stage() != Stage.COMING);
     }
 
-    /// Producers of other topics wait a minute for a new broker name. Here the end of that wait would move keys.
+    /// Returns whether the shard is closed to FIFO producers. The one-minute wait before other producers use a new
+    /// shard does not apply once queue sets are recorded, because its end would move keys.
     private boolean isClosed(String broker) {
         return state.keyValues(BrokerState.CLOSED_BROKERS).containsKey(broker)
                 || (!isSupported()
@@ -64,7 +66,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return state.level() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// The set that was recorded, or else the one that would be. Empty for a topic whose keys follow the plain modulo.
+    /// Returns the topic's recorded original queue set, or else the set that would be recorded. Returns empty for a
+    /// topic whose keys are placed by plain modulo.
     public Optional<QueueSet> original(String topic) {
         return recorded(topic).or(() -> isFifo(topic) ? toRecord(topic) : Optional.empty());
     }
@@ -74,7 +77,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return Optional.ofNullable(state.keyValues(NAMESPACE).get(topic)).flatMap(QueueSet::parse);
     }
 
-    /// A topic without any write permission is paused: its keys are where they were before the pause.
+    /// Returns the queue set to record. A topic without any writable queue counts as paused, so its keys keep their
+    /// previous placement.
     private Optional<QueueSet> toRecord(String topic) {
         if (!isSupported()) return Optional.empty();
         var queues = queues(topic);
@@ -87,8 +91,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return paused.isEmpty() ? Optional.empty() : Optional.of(new QueueSet(paused));
     }
 
-    /// The changes with the records that must precede them in the log, and those that clean up after them. Each prefix
-    /// of the result is safe by itself, so the leader may die anywhere.
+    /// Returns the changes, preceded by the records of original queue sets and followed by cleanup records. Every
+    /// prefix of the result is consistent, so the leader may fail at any point.
     public List<StateChange> guarded(List<StateChange> changes) {
         var next = state;
         for (var change : changes) next = next.after(change);
@@ -113,7 +117,8 @@ public record FifoQueues(NodeConfig config, BrokerState state) {
         return toRecord(topic).map(set -> new StateChange.KeyValuePut(NAMESPACE, topic, set.toString()));
     }
 
-    /// The topics that the changes name. Other changes, which close or open a broker name, affect all FIFO topics.
+    /// Returns the topics that the changes name. Other changes, which close or open a broker name, affect all FIFO
+    /// topics.
     private List<String> affected(List<StateChange> changes) {
         var topics = new TreeSet<String>();
         for (var change : changes) {

@@ -18,8 +18,8 @@ public final class SystemTopics {
 
     private SystemTopics() {}
 
-    /// Those of one broker name. `templateQueues` is what automatic creation offers; the template is missing without
-    /// it.
+    /// Returns the built-in topics of one shard. The auto-creation template has `templateQueues` queues, and exists
+    /// only with `autoCreate`.
     static SortedMap<String, TopicConfig> of(
             String cluster, String brokerName, boolean autoCreate, int templateQueues) {
         var topics = new TreeMap<String, TopicConfig>();
@@ -32,7 +32,7 @@ public final class SystemTopics {
         put(topics, Names.HALF_TOPIC, 1, READ_WRITE);
         put(topics, Names.HALF_OPERATION_TOPIC, 1, READ_WRITE);
         put(topics, Names.TRANSACTION_CHECK_TOPIC, 1, READ_WRITE);
-        // There on every broker, so that clients find it wherever their first trace goes.
+        // The trace topic exists on every broker, so that clients find it wherever they send their first trace.
         put(topics, Names.TRACE_TOPIC, 1, READ_WRITE);
         put(topics, replyTopic(cluster), 1, READ_WRITE);
         topics.putAll(ofBrokers(List.of(brokerName)));
@@ -40,7 +40,8 @@ public final class SystemTopics {
         return topics;
     }
 
-    /// The topics that are named after brokers: each is on its own broker alone, so that tools can measure that one.
+    /// Returns the topics named after brokers. Each exists only on its own broker, so that tools can measure that
+    /// broker.
     static SortedMap<String, TopicConfig> ofBrokers(List<String> brokerNames) {
         var topics = new TreeMap<String, TopicConfig>();
         for (var brokerName : brokerNames) put(topics, brokerName, 1, TEMPLATE);

@@ -8,22 +8,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/// Which producers this node has asked about one transaction, and whose turn is next. Pure.
+/// Tracks which producers this node has sent a check for one transaction, and selects the next one. Pure.
 ///
-/// Producers are known by numbers from 1, which grow in the order of their arrival. Those from `low` to `high` have
-/// been asked, so the state has a fixed size, and a producer that arrives later is always outside of that range. `last`
-/// is the latest in the rotation. Producers above `horizon` arrived after the last regular check, and get no turn:
-/// otherwise short-lived producers could keep a transaction, and the log behind it, forever.
+/// Producers are numbered from 1 in the order of their arrival. Those from `low` to `high` have been checked, so the
+/// state has a fixed size, and a producer that arrives later is always outside that range. `last` is the latest in the
+/// rotation. Producers above `horizon` arrived after the last regular check, and are never checked: otherwise
+/// short-lived producers could keep a transaction pending, and block log deletion, forever.
 ///
-/// A version 5 sender has its own turns, outside of the rotation.
+/// A version 5 sender is checked separately from the rotation.
 public record CheckTurns(long low, long high, long last, long horizon, boolean hasAskedSender) {
     public static final CheckTurns NONE = new CheckTurns(0, 0, 0, Long.MAX_VALUE, false);
 
-    /// The producer to ask, whether it was asked before, and the state once it has been.
+    /// The producer to check next, whether it was checked before, and the state after the check.
     public record Turn(long producer, boolean isRepeated, CheckTurns after) {}
 
-    /// The next regular check; empty without producers. `spread` selects the first producer of the rotation, so that
-    /// transactions begin with different ones.
+    /// Returns the next regular check, or empty if there are no producers. `spread` selects the first producer of
+    /// the rotation, so that transactions start with different ones.
     public Optional<Turn> next(NavigableSet<Long> producers, OptionalLong sender, boolean isSendersTurn, long spread) {
         var others = without(producers, sender);
         if (sender.isPresent() && (isSendersTurn || others.isEmpty())) return Optional.of(ofSender(sender.getAsLong()));
@@ -33,7 +33,7 @@ public record CheckTurns(long low, long high, long last, long horizon, boolean h
         return unasked(others, spread).or(() -> Optional.of(ofOther(following)));
     }
 
-    /// A check beyond the regular ones, for a producer that has not had its turn; empty once all have.
+    /// Returns an extra check for a producer that the regular checks missed, or empty once all have been checked.
     public Optional<Turn> owed(NavigableSet<Long> producers, OptionalLong sender, long spread) {
         if (producers.isEmpty()) return Optional.empty();
         long newest = Math.min(horizon, producers.last());

@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
 /// The log messages that make up a transaction (RocketMQ: `TransactionalMessageBridge`, `EndTransactionProcessor`).
 /// Pure.
 public final class HalfMessages {
-    /// Half messages that one record of checks names at most: their positions fit into its properties.
+    /// The maximum number of half messages in one check record, so that their positions fit in its properties.
     static final int MAX_CHECKED = 1000;
 
-    /// All half messages of a group are in one queue.
+    /// The single queue that holds all half messages of a shard.
     public static final QueueKey QUEUE = new QueueKey(Names.HALF_TOPIC, 0);
 
-    /// Copies of the half messages that were given up.
+    /// The queue that holds copies of the half messages that were given up.
     public static final QueueKey GIVEN_UP = new QueueKey(Names.TRANSACTION_CHECK_TOPIC, 0);
-    /// Operators' decisions. A topic's queues expire together, so a verdict outlives the copy that it decides.
-    /// Consumers know only the topic's first queue.
+    /// The queue that holds operators' decisions. A topic's queues expire together, so a decision outlives the
+    /// given-up copy that it refers to. Consumers see only the topic's first queue.
     public static final QueueKey VERDICTS = new QueueKey(Names.TRANSACTION_CHECK_TOPIC, 1);
 
     private HalfMessages() {}
 
-    /// The half message for a message that is to be sent in a transaction: nobody sees it.
+    /// Converts a transactional message to its half message, which is invisible to consumers.
     public static MessageDraft half(MessageDraft message) {
         var properties = message.properties()
                 .edit()
@@ -47,14 +47,14 @@ public final class HalfMessages {
         return copy(message, Names.HALF_TOPIC, 0, MessageSysFlag.TRANSACTION_NONE, 0, properties.build());
     }
 
-    /// Where the message of a half message goes.
+    /// Returns the destination topic of a half message.
     public static String realTopic(StoredMessage half) {
         return half.properties().get(PropertyNames.REAL_TOPIC).orElse("");
     }
 
-    /// What the producer sent, to be delivered. `TRAN_MSG` stays, as with RocketMQ's brokers: by it consumers
-    /// know that the message has a transaction id. A topic that has fewer queues by now takes it in another
-    /// one; one that is not known takes it as RocketMQ's store does.
+    /// Builds the message to deliver when a transaction commits. As in RocketMQ it keeps `TRAN_MSG`, which signals
+    /// to consumers that it has a transaction id. If the topic now has fewer queues, the queue id wraps around; if
+    /// the topic is unknown, the id is kept, as in RocketMQ's store.
     public static MessageDraft committed(StoredMessage half, @Nullable TopicConfig topic) {
         int queueId = realQueueId(half);
         int queues = topic == null ? 0 : Math.max(topic.writeQueues(), topic.readQueues());
@@ -71,21 +71,21 @@ public final class HalfMessages {
         return half.properties().get(PropertyNames.PRODUCER_GROUP).orElse("");
     }
 
-    /// Asks a producer for the outcome. It gets the message in its real place.
+    /// Builds the transaction check for a producer. It carries the message with its real topic and queue.
     public static PushToClient check(String brokerName, StoredMessage half, String clientId) {
         var real = copy(half.toDraft(), realTopic(half), realQueueId(half), half.sysFlag(), 0, half.properties());
         var push = Push.checkTransaction(brokerName, half, real.topic(), half.encodeAs(real));
         return new PushToClient(clientId, producerGroup(half), push);
     }
 
-    /// The same with the number of times that producers were asked, this time included: listeners decide by it.
-    /// Without the number if there is no room for it.
+    /// Returns the half message with its check count, including the current check, on which transaction listeners
+    /// may base their decision. Omits the count if the properties would become too large.
     public static StoredMessage counted(StoredMessage half, int checks) {
         var counted = half.properties().with(PropertyNames.TRANSACTION_CHECK_TIMES, Integer.toString(checks));
         return counted.encodedBytes() <= MessageProperties.MAX_BYTES ? half.with(counted) : half;
     }
 
-    /// Says that nothing will be delivered.
+    /// Builds the marker that records a rollback.
     public static MessageDraft rolledBack(long halfPhysicalOffset, long nowMillis, WireHost host) {
         return new MessageDraft(
                 Names.HALF_OPERATION_TOPIC,
@@ -100,7 +100,7 @@ public final class HalfMessages {
                 Response.NO_BODY);
     }
 
-    /// A message that was never decided, where operators find it.
+    /// Builds the copy of a given-up half message, in the topic where operators can find it.
     public static MessageDraft undecided(StoredMessage half, int checks) {
         return copy(
                 half.toDraft(),
@@ -111,8 +111,8 @@ public final class HalfMessages {
                 counted(half, checks).properties());
     }
 
-    /// An operator's decision on a half message, made from that or from its given-up copy. One that commits is
-    /// pending like a half message, until the real message refers to it.
+    /// Builds the record of an operator's decision from a half message or its given-up copy. A commit decision
+    /// stays pending like a half message, until the delivered message refers to it.
     public static MessageDraft verdict(StoredMessage message, long halfPhysicalOffset, boolean isCommit) {
         int type = isCommit ? MessageSysFlag.TRANSACTION_COMMIT : MessageSysFlag.TRANSACTION_ROLLBACK;
         return copy(
@@ -132,7 +132,7 @@ public final class HalfMessages {
         return (sysFlag & MessageSysFlag.TRANSACTION_MASK) == MessageSysFlag.TRANSACTION_COMMIT;
     }
 
-    /// Says that the producers of these half messages were asked once more.
+    /// Builds the marker that records one more check of each of these half messages.
     public static MessageDraft checks(long[] halfPositions, long nowMillis, WireHost host) {
         assert halfPositions.length <= MAX_CHECKED : halfPositions.length + " checks in one record";
         var positions = new StringBuilder();
@@ -157,8 +157,8 @@ public final class HalfMessages {
         return Stream.of(positions.split(",", -1)).mapToLong(Long::parseLong).toArray();
     }
 
-    /// The message's own time before its first check; 0 if it has none. RocketMQ takes anything but a number
-    /// for none.
+    /// Returns the message's own delay before its first check, or 0 if it has none. As in RocketMQ, a non-numeric
+    /// value counts as none.
     static int immunitySeconds(MessageProperties properties) {
         try {
             return Math.max(
@@ -170,7 +170,7 @@ public final class HalfMessages {
         }
     }
 
-    /// Why a decision does not concern this half message; null if it does.
+    /// Returns an error message if the decision does not apply to this half message, otherwise null.
     public static @Nullable String fault(Request.EndTransaction decision, StoredMessage half) {
         if (isVerdict(half)) return "an operator has decided the transaction";
         var group = half.properties().get(PropertyNames.PRODUCER_GROUP);

@@ -23,13 +23,13 @@ final class PendingSnapshot {
     private final MemorySegment bytes;
     private long end;
 
-    /// `pending` must not change while it is written.
+    /// Creates a snapshot writer. `pending` must not change while it is written.
     PendingSnapshot(Collection<PendingTransaction> pending) {
         left = pending.iterator();
         bytes = MemorySegment.ofArray(new byte[Math.multiplyExact(pending.size(), ENTRY_BYTES)]);
     }
 
-    /// True once all are written.
+    /// Writes up to `count` more transactions. Returns true once all are written.
     boolean writeSome(int count) {
         for (int i = 0; i < count && left.hasNext(); i++) {
             var next = left.next();
@@ -48,7 +48,7 @@ final class PendingSnapshot {
         return bytes;
     }
 
-    /// Their due times are 0.
+    /// Decodes the transactions and passes them to `each`. Due times are not stored, and are set to 0.
     static void read(MemorySegment bytes, Consumer<PendingTransaction> each) {
         for (long at = 0; at < bytes.byteSize(); at += ENTRY_BYTES) {
             each.accept(new PendingTransaction(

@@ -15,7 +15,7 @@ public record PendingTransaction(
         long dueNanos,
         CheckTurns turns,
         String topic) {
-    /// The topic of a transaction from a saved index, until its half message has been read.
+    /// The placeholder topic of a transaction loaded from a saved index, until its half message has been read.
     public static final String UNKNOWN_TOPIC = "";
 
     PendingTransaction ofTopic(String known) {

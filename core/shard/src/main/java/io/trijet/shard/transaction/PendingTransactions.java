@@ -32,31 +32,32 @@ import org.jspecify.annotations.Nullable;
 /// anything missing here can be rebuilt from the remaining log.
 public final class PendingTransactions implements LogIndex, IndexFeeder {
     private static final String DIRECTORY = "transactions";
-    /// The shortest time that a message can set for its first check.
+    /// The delay before the first check of an operator's commit decision: the shortest that a message can request.
     private static final int VERDICT_DELAY_SECONDS = 1;
-    /// Written before the lane looks at what else there is: well under a millisecond.
+    /// The number of transactions written before yielding the lane, which takes well under a millisecond.
     private static final Tunable STEP = new Tunable("PendingTransactions.STEP", 2000, 1);
 
     private final StorageContext context;
     private final Checkpoints files;
     private final Supplier<Settings> settings;
     private final FirstHalfMessage first;
-    /// The leader has appended a decision that is not safe yet.
+    /// The positions of the half messages for which the leader has appended a decision that is still above the safe
+    /// end.
     private final Set<Long> decidedAbove = new HashSet<>();
 
     private PersistentMap<Long, PendingTransaction> pending = PersistentMap.empty();
     private UndecidedCounts counts = new UndecidedCounts();
     private Runnable whenFed = () -> {};
 
-    /// Null in a command that works on files.
+    /// The shard's memory check; null in offline commands.
     private @Nullable StateAdmission admission;
 
     private long position;
     private long savedPosition;
-    /// The one that is being written; null between two.
+    /// The snapshot being written; null if there is none.
     private @Nullable PendingSnapshot writing;
 
-    /// Limits for half messages without a decision: `max` of them at once. The index is saved after
+    /// The settings of the index. At most `max` half messages may be undecided at once. The index is saved after
     /// `savedEveryBytes` of log. No half message waits longer than `longestImmunityMillis` for its first check.
     public record Settings(TransactionLimits limits, int max, long savedEveryBytes, long longestImmunityMillis) {}
 
@@ -100,7 +101,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         if (saved.isPresent()) PendingSnapshot.read(saved.get().state(), this::insert);
     }
 
-    /// From now on the transactions count as replicated state in the node's memory budget.
+    /// Starts charging the transactions to the node's memory budget as replicated state.
     public void accountIn(StateAdmission shardAdmission) {
         admission = shardAdmission;
         account();
@@ -122,7 +123,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         pending = pending.without(known.position());
     }
 
-    /// An immutable snapshot, without zeros. It is incomplete while it has the key `PendingTransaction.UNKNOWN_TOPIC`.
+    /// Returns an immutable snapshot of the nonzero transaction counts by topic. It is incomplete while it has the
+    /// key `PendingTransaction.UNKNOWN_TOPIC`.
     public Map<String, Long> undecidedByTopic() {
         return counts.snapshot();
     }
@@ -142,7 +144,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         return pending.size();
     }
 
-    /// Whether one more half message is taken.
+    /// Returns whether another half message can be accepted.
     public boolean hasRoom() {
         return isBelowMax() && (admission == null || admission.admitsTransaction(pending.size()));
     }
@@ -151,14 +153,14 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         return pending.size() < settings.get().max;
     }
 
-    /// Counts a half message that is not taken, and returns the reason for its producer.
+    /// Counts a rejected half message, and returns the error message for its producer.
     public String reject() {
         return admission != null && isBelowMax()
                 ? pending.size() + " transactions are undecided: " + admission.reject()
                 : rejection();
     }
 
-    /// Why a half message is not taken, for people.
+    /// Returns a human-readable reason why half messages are rejected.
     public String rejection() {
         var limit = admission != null && isBelowMax()
                 ? admission.describe()
@@ -167,39 +169,41 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
                 + ": check whether their producers respond to transaction checks";
     }
 
-    /// `listener` is called after each step that fed the index.
+    /// Sets the listener that is called after each indexing step.
     public void whenFed(Runnable listener) {
         whenFed = listener;
     }
 
-    /// Null if the half message at this position is decided, or if there is none below the index's own
-    /// position.
+    /// Returns the undecided transaction at this position, or null if it is decided or no half message has been
+    /// indexed there.
     @Nullable
     public PendingTransaction undecided(long halfPosition) {
         return decidedAbove.contains(halfPosition) ? null : pending.get(halfPosition);
     }
 
-    /// The first at or after this position, even if it has a decision that is not safe yet.
+    /// Returns the first pending transaction at or after this position, even if it has a decision above the safe
+    /// end.
     public Optional<PendingTransaction> firstFrom(long halfPosition) {
         return Optional.ofNullable(pending.ceilingKey(halfPosition)).map(pending::get);
     }
 
-    /// All as they are now, in log order; what changes later does not change it.
+    /// Returns an immutable snapshot of all pending transactions, in log order.
     public Collection<PendingTransaction> all() {
         return pending.values();
     }
 
-    /// The leader has appended a decision: there will be no other in its term.
+    /// Records that the leader has appended a decision, so that it appends no other for this transaction in its
+    /// term.
     public void decided(long halfPosition) {
         decidedAbove.add(halfPosition);
     }
 
-    /// The leader has just asked the producers: it does not ask again before the interval is over.
+    /// Records that the leader has just sent a check, and schedules the next one after the check interval.
     public void asked(PendingTransaction transaction) {
         put(transaction.due(nextDueNanos()));
     }
 
-    /// Another term began: what the one before had appended is in the log, or lost.
+    /// Clears the decisions above the safe end when a new term starts: each is either in the log or lost.
     public void forgetUnsafe() {
         decidedAbove.clear();
     }
@@ -211,7 +215,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         return position;
     }
 
-    /// The log is needed for the messages alone: see `oldestReferred`.
+    /// Returns the indexed position, because this index needs the log only for its half messages; see
+    /// `oldestReferred`.
     @Override
     public long durablePosition() {
         return position;
@@ -267,8 +272,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         }
     }
 
-    /// What is left of the time before the first check, whatever the wall clock did meanwhile; a whole
-    /// interval for one that was asked about before a restart.
+    /// Returns when a newly added transaction is due for a check: after the rest of its initial delay, clamped
+    /// against wall-clock jumps, or after a full interval if it was checked before a restart.
     private long firstDueNanos(PendingTransaction transaction) {
         if (transaction.checks() > 0) return nextDueNanos();
         long wait = transaction.immunitySeconds() > 0
@@ -311,14 +316,14 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         }
         writing = null;
         try {
-            // One that is put off comes with the next bytes: until then a restart reads more.
+            // A postponed save is retried after more log is indexed; until then a restart replays more.
             files.save(at, snapshot.bytes(), () -> {});
         } catch (IOException e) {
             throw new UncheckedIOException("pending transactions at " + at, e);
         }
     }
 
-    // ---- Cutting
+    // ---- Truncation and deletion
 
     @Override
     public void truncateAfter(long cut) throws IOException {

@@ -8,11 +8,11 @@ import java.util.Objects;
 
 /// The number of undecided transactions by topic. Owned by the shard's lane.
 final class UndecidedCounts {
-    /// One instance of each name, for all transactions of its topic to share.
+    /// The interned topic names, shared by all transactions of a topic.
     private final Map<String, String> names = new HashMap<>();
     private PersistentMap<String, Long> counts = PersistentMap.empty();
 
-    /// Returns the shared instance of the name.
+    /// Increments the topic's count, and returns its interned name.
     String add(String topic) {
         var shared = names.computeIfAbsent(topic, name -> name);
         counts = counts.with(shared, counts.getOrDefault(shared, 0L) + 1);

@@ -47,22 +47,22 @@ public record NodeView(
         shards = List.copyOf(shards);
     }
 
-    /// The clients that are registered here. Made from `registered` by who asks.
+    /// Returns the clients registered at this node. The list is built on demand, on the caller's thread.
     public List<ClientView> clients() {
         return registered.get();
     }
 
-    /// That of the cluster (`FeatureLevel`): it is in the first shard.
+    /// Returns the cluster's `FeatureLevel`, from the first shard's state.
     public int featureLevel() {
         return shards.isEmpty() ? FeatureLevel.FIRST : shards.getFirst().state().level();
     }
 
-    /// The cluster's topics: they are in the first shard.
+    /// Returns the cluster's topics, from the first shard's state.
     public List<TopicConfig> topics() {
         return shards.isEmpty() ? List.of() : shards.getFirst().topics();
     }
 
-    /// The cluster's subscription groups: they are in the first shard.
+    /// Returns the cluster's subscription groups, from the first shard's state.
     public List<GroupConfig> subscriptionGroups() {
         return shards.isEmpty() ? List.of() : shards.getFirst().subscriptionGroups();
     }
@@ -104,7 +104,7 @@ public record NodeView(
             return List.copyOf(state().catalog().groups());
         }
 
-        /// The queues that ever had a message, by topic and number.
+        /// Returns the queues that have ever had a message, ordered by topic and queue id.
         public List<QueueView> queues() {
             var list = new ArrayList<QueueView>(ranges().size());
             ranges().forEach((queue, range) -> list.add(new QueueView(queue, range.minOffset(), range.maxOffset())));
@@ -116,7 +116,7 @@ public record NodeView(
             for (var group : state().groupsWithOffsets()) forEachLag(group, visitor);
         }
 
-        /// The same for the offsets of one consumer group.
+        /// Reports the number of unconsumed messages for each offset of one consumer group.
         public void forEachLag(String group, Consumer<Lag> visitor) {
             state().offsetsOf(group).forEach((queue, next) -> {
                 var range = ranges().get(queue);
@@ -130,14 +130,14 @@ public record NodeView(
         }
     }
 
-    /// Messages of one queue that a consumer group has not consumed yet, of which the first has `oldestOffset`.
-    /// `inFlight` of them are popped, and not acknowledged.
+    /// A consumer group's lag in one queue: the number of unconsumed `messages`, the offset of the oldest, and how
+    /// many are popped but not acknowledged (`inFlight`).
     public record Lag(String group, QueueKey queue, long oldestOffset, long messages, long inFlight) {}
 
-    /// One queue below the safe end: its first kept queue offset and the next to come.
+    /// A queue's committed range: the offset of its oldest retained message, and of its next message.
     public record QueueView(QueueKey queue, long minOffset, long maxOffset) {}
 
-    /// One registered client; `groups` are its producer and consumer groups.
+    /// A registered client, with its producer and consumer groups.
     public record ClientView(
             String clientId,
             String address,
@@ -147,12 +147,13 @@ public record NodeView(
             List<String> consumerGroups,
             long lastHeardMillisAgo) {}
 
-    /// Gathers what the features of a group know.
+    /// Collects the status that a shard's features report.
     public static final class Builder {
         private Supplier<List<ClientView>> clients = List::of;
         private final Map<String, Long> counters = new TreeMap<>();
 
-        /// May be called later from any thread, but must return the state as of this call.
+        /// Sets the supplier of registered clients. It may be called later from any thread, but must return the
+        /// state as of this call.
         public Builder clients(Supplier<List<ClientView>> registered) {
             clients = registered;
             return this;

@@ -14,20 +14,20 @@ import java.util.Locale;
 public record Rejection(Kind kind, String why) {
     /// The kind of requests that are rejected.
     public enum Kind {
-        /// Every send.
+        /// All sends are rejected.
         SENDS,
-        /// Sends of a kind, as transactions.
+        /// Sends of one type, such as transactional messages, are rejected.
         SOME_SENDS,
-        /// Pulls of a part of the log.
+        /// Pulls from a part of the log are rejected.
         SOME_PULLS;
 
-        /// As labels and pages have it.
+        /// Returns the name used in metric labels and web pages.
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    /// All of a shard, on its lane.
+    /// Returns all current rejection conditions of a shard. Must be called on the shard's lane.
     public static List<Rejection> of(
             Log log, Housekeeping housekeeping, PendingTransactions transactions, Timers timers, int maxDelayed) {
         var found = new ArrayList<Rejection>();

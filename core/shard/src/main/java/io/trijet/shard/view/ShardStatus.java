@@ -23,8 +23,8 @@ public record ShardStatus(
         counters = Map.copyOf(counters);
     }
 
-    /// The node, from what its shards last looked like: it serves when all its shards do. A shard that was
-    /// never looked at is left out.
+    /// Combines the shards' latest statuses into the node's view. The node is serving if all its shards are. A
+    /// shard that has no status yet is omitted.
     public static NodeView join(
             NodeConfig config,
             long startedWallMillis,

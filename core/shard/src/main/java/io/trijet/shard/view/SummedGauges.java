@@ -33,7 +33,8 @@ public final class SummedGauges {
         } while (published != known.sum.get());
     }
 
-    /// For the parts of one shard that know of no others: each gauge that they set is summed.
+    /// Returns a meter for one shard's components. Each gauge set through it is summed with the other shards'
+    /// values.
     public Meter of(int shardNumber) {
         return new Meter() {
             @Override
