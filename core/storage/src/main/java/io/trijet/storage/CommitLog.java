@@ -253,6 +253,7 @@ public final class CommitLog implements Log {
     private final class Persisting implements FsyncRounds.Outcome {
         @Override
         public void reached(LogPoint point) {
+            assertPositionsOrdered();
             long generation = rounds.generation();
             listener.persisted(point.position());
             // The listener may have truncated the log, or attempted a write that failed.
@@ -354,6 +355,14 @@ public final class CommitLog implements Log {
     private void continueAt(LogPoint point) {
         tail.beginAt(point);
         cacheRelease.cutTo(point.position());
+        assertPositionsOrdered();
+    }
+
+    /// Asserts the order of positions that `Log` guarantees.
+    private void assertPositionsOrdered() {
+        assert startPosition() <= persistedEnd() && persistedEnd() <= writtenEnd() && writtenEnd() <= end()
+                : "positions out of order: start=" + startPosition() + " persistedEnd=" + persistedEnd()
+                        + " writtenEnd=" + writtenEnd() + " end=" + end();
     }
 
     /// Returns the log's start position after `deleteBelow(position)`. Only whole segments are deleted, and never
@@ -394,6 +403,7 @@ public final class CommitLog implements Log {
     private void begin(LogPoint point) throws IOException {
         try {
             restartPoint.beginAt(point, segments.startOf(point.position()), rounds.persisted());
+            assertPositionsOrdered();
             damage.ranges().deleteBelow(point.position());
             int count = segments.deleteBelow(point.position());
             context.meter().add(StorageMetric.SEGMENTS_DELETED, count);

@@ -81,6 +81,8 @@ final class CorruptRangeFinder {
     /// Checks a chunk that starts at `next`, consuming as much of it as possible: at least one header's length,
     /// unless less remains in the segment.
     void take(MemorySegment bytes) {
+        assert bytes.byteSize() <= room()
+                : bytes.byteSize() + " bytes at " + cursor + " exceed the remaining " + room();
         var buffer = bytes.asByteBuffer();
         long start = cursor;
         while (cursor >= start && cursor - start < bytes.byteSize()) {

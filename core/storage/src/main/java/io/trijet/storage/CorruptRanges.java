@@ -90,6 +90,7 @@ final class CorruptRanges {
     }
 
     private List<Segment> write(CorruptRange corruptRange, MemorySegment records) throws IOException {
+        assert records.byteSize() == corruptRange.bytes() : records.byteSize() + " bytes do not fill " + corruptRange;
         var touched = new ArrayList<Segment>();
         long start = corruptRange.before().position();
         for (long at = start; at < corruptRange.after().position(); ) {
@@ -125,6 +126,7 @@ final class CorruptRanges {
 
         @Override
         public void done() {
+            assert waiting > 0 : "more fsyncs completed than started for " + corruptRange;
             waiting--;
             if (waiting > 0) return;
             releaseFiles();

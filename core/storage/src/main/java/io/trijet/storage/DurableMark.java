@@ -201,6 +201,7 @@ final class DurableMark implements AutoCloseable {
     }
 
     private static void encode(MemorySegment target, RecentTerms young) {
+        assert young.starts().size() <= MAX_YOUNG_TERMS : young.starts().size() + " terms do not fit into a slot";
         target.set(LONG, YOUNG_FROM, young.from());
         long at = YOUNG_STARTS;
         for (var start : young.starts()) {
@@ -252,6 +253,7 @@ final class DurableMark implements AutoCloseable {
     void cutTo(LogPoint end) throws IOException {
         var next = waiting == null ? point : waiting;
         if (next.position() > end.position()) setDurably(end);
+        assert point.position() <= end.position() : "mark " + point + " above the truncation at " + end;
     }
 
     /// Sets the mark to a lower or higher position and fsyncs it before returning.
@@ -272,6 +274,7 @@ final class DurableMark implements AutoCloseable {
     }
 
     private void fsync() {
+        assert !fsyncing : "second fsync in flight for the mark " + point;
         timer = null;
         fsyncing = true;
         long fsyncedSequence = sequence;

@@ -75,6 +75,7 @@ final class FsyncRounds {
     long ask(LogPoint end) {
         long asked =
                 waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
+        assert asked <= end.position() : "fsync requested up to " + asked + ", beyond the end " + end;
         if (asked >= end.position()) return 0;
         moreWanted = waiting.size() >= context.tuned(MAX_ROUNDS);
         if (moreWanted) return 0;
@@ -128,6 +129,7 @@ final class FsyncRounds {
         while (!waiting.isEmpty() && waiting.getFirst().position() <= contiguous)
             reached = Optional.of(waiting.removeFirst());
         if (reached.isEmpty()) return;
+        assert reached.get().position() > persisted.position() : reached.get() + " is not above " + persisted;
         persisted = reached.get();
         waitingSinceNanos = context.clock().nanos();
         outcome.reached(persisted);

@@ -45,6 +45,8 @@ record LogFiles(Segments segments, LogHistory history, FsyncRounds rounds, Mappe
     boolean read(long position, MemorySegment target) {
         var segment = segments.at(position);
         if (segment.isEmpty()) return false;
+        assert position + target.byteSize() <= segment.get().end()
+                : position + " + " + target.byteSize() + " crosses a segment boundary";
         SectorSalvage.read(segment.get()::read, position, target);
         return true;
     }

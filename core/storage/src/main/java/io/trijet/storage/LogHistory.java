@@ -154,6 +154,7 @@ final class LogHistory {
     /// Truncates the history at `position`. The segment that starts at `openSegment` contains the new end and is no
     /// longer sealed.
     void cutTo(long position, long openSegment) {
+        assert position >= base.position() : "truncation at " + position + " below the start " + base;
         sealTimes.forgetFrom(openSegment);
         changed = true;
         if (terms.removeIf(start -> start.position() >= position && start.term() > base.term())) changed(position);
@@ -162,6 +163,7 @@ final class LogHistory {
     /// Advances the log's start to `point`. The term at that point keeps its original start position, even if that
     /// is below `point`.
     void beginAt(LogPoint point, long firstSegment) {
+        assert point.position() > base.position() : "new start " + point + " is not above " + base;
         base = point;
         while (terms.size() > 1 && terms.get(1).position() <= point.position()) terms.removeFirst();
         sealTimes.forgetBelow(firstSegment);

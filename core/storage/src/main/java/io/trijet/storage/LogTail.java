@@ -139,6 +139,9 @@ final class LogTail implements AutoCloseable {
         if (batch.isEmpty()) return;
         long start = batch.start();
         long end = batch.end();
+        assert start == files.reads().writtenEnd()
+                : "writing at " + start + ", but the files end at "
+                        + files.reads().writtenEnd();
         try {
             for (long at = start; at < end; ) {
                 var segment = segmentAt(at);

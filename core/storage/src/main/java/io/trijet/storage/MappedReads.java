@@ -107,6 +107,8 @@ final class MappedReads {
     /// first `maxBytes` of them, and at least one header. An invalid length ends the scan and is left for the
     /// view's reader to detect.
     static long wholeRecords(MemorySegment bytes, long room, long maxBytes) {
+        assert bytes.byteSize() >= Math.min(room, maxBytes)
+                : "only " + bytes.byteSize() + " of " + Math.min(room, maxBytes) + " bytes are loaded";
         if (room <= maxBytes) return room;
         long end = 0;
         while (end == 0 || end + RecordLayout.HEADER_BYTES <= maxBytes) {

@@ -47,7 +47,9 @@ final class OpenSegment {
     }
 
     void release() {
-        if (holders.decrementAndGet() > 0) return;
+        int remaining = holders.decrementAndGet();
+        assert remaining >= 0 : "negative reference count " + remaining;
+        if (remaining > 0) return;
         try {
             if (arena != null) arena.close();
             file.close();

@@ -281,6 +281,8 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
         /// Joins two trees whose heights differ by at most `SLOPE + 1`, rotating the higher one if necessary.
         private static <K extends Comparable<? super K>, V> Node<K, V> balanced(
                 @Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
+            assert Math.abs(height(left) - height(right)) <= SLOPE + 1
+                    : "one rotation cannot balance heights " + height(left) + " and " + height(right);
             if (left != null && left.height > height(right) + SLOPE) return turnedRight(left, key, value, right);
             if (right != null && right.height > height(left) + SLOPE) return turnedLeft(left, key, value, right);
             return new Node<>(left, key, value, right);

@@ -45,6 +45,8 @@ final class RestartPoint {
     /// Stores `first`, in the segment at `firstSegment`, as the log's new start. Fsyncs the mark first, so that the
     /// start is never above the mark after a power failure.
     void beginAt(LogPoint first, long firstSegment, LogPoint persisted) throws IOException {
+        assert first.position() <= persisted.position()
+                : "new start " + first + " above the persisted end " + persisted;
         history.save();
         mark.setDurably(persisted);
         history.beginAt(first, firstSegment);

@@ -57,6 +57,8 @@ final class SegmentFiles implements AutoCloseable {
 
     /// Reads bytes that lie within one segment.
     void read(long position, MemorySegment target) throws IOException {
+        assert position % segmentBytes + target.byteSize() <= segmentBytes
+                : position + " + " + target.byteSize() + " crosses a segment boundary";
         file(position).read(position % segmentBytes, target);
     }
 

@@ -92,6 +92,7 @@ final class Segments {
     }
 
     private Segment add(Segment segment) {
+        assert segment.start() % segmentBytes == 0 : segment.name() + " is not aligned to " + segmentBytes;
         assert all.length == 0 || all[all.length - 1].end() == segment.start() : "gap before " + segment.name();
         var next = Arrays.copyOf(all, all.length + 1);
         next[all.length] = segment;

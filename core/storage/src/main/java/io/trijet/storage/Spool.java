@@ -59,6 +59,7 @@ public final class Spool implements AutoCloseable {
 
     /// Writes `bytes` at `position`, which must not exceed `size`.
     public void write(long position, MemorySegment bytes) throws IOException {
+        assert position >= 0 && position <= size : "write at " + position + " in a spool of " + size + " bytes";
         long end = position + bytes.byteSize();
         if (file == null && end > maxHeapBytes) moveToFile();
         if (file != null) {

@@ -49,6 +49,7 @@ final class TailBuffer implements AutoCloseable {
 
         @Override
         public void close() {
+            assert glances > 0 : "a view of " + shown.byteSize() + " bytes was closed twice";
             glances--;
         }
     }
@@ -81,6 +82,8 @@ final class TailBuffer implements AutoCloseable {
 
     /// Returns `length` buffered bytes starting at `position`, whether or not they were written to the file.
     MemorySegment from(long position, long length) {
+        assert position >= first && position + length <= end()
+                : position + " + " + length + " outside the buffered " + first + ".." + end();
         return bytes.asSlice(position - first, length);
     }
 
@@ -100,6 +103,7 @@ final class TailBuffer implements AutoCloseable {
     /// Returns the checksum of the predecessor of the record at `position`. The record at `position` must be in the
     /// buffer.
     int previousAt(long position) {
+        assert holds(position) : position + " outside the buffered " + first + ".." + end();
         return RecordLayout.previous(bytes, position - first);
     }
 

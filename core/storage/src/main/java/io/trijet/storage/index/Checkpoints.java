@@ -202,6 +202,7 @@ public final class Checkpoints {
     }
 
     private void settle(long number, long position, Runnable whenDurable) throws IOException {
+        assert saving : "checkpoint " + number + " at " + position + " completed twice";
         saving = false;
         if (position > cutAt) {
             disk.delete(RunFile.name(number));

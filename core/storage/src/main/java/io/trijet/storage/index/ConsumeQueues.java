@@ -288,6 +288,7 @@ public final class ConsumeQueues extends RunIndex {
         Objects.requireNonNull(nextContent).moveTo(run, runs);
         nextContent = null;
         pending -= next.entries();
+        assert pending >= 0 : pending + " entries in memory after a run of " + next.entries();
     }
 
     /// Returns the queue's first available offset, including kept messages, or `maxOffset` if the queue is empty.

@@ -24,6 +24,7 @@ final class EntryBuffer {
     }
 
     void add(QueueEntry entry) {
+        assert this != NONE : entry + " added to the shared empty buffer";
         long sizeAndTag = (long) entry.size() << 32 | (entry.tagHash() & 0xFFFF_FFFFL);
         rows.add(entry.record(), entry.position(), sizeAndTag);
     }

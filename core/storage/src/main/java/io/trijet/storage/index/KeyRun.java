@@ -54,6 +54,7 @@ final class KeyRun {
     }
 
     static MemorySegment table(int buckets, int count, long minMillis, long maxMillis) {
+        assert Integer.bitCount(buckets) == 1 : "bucket count " + buckets + " is not a power of two";
         var table = MemorySegment.ofArray(new byte[TABLE_BYTES]);
         table.set(RunFile.INT, 0, buckets);
         table.set(RunFile.INT, 4, count);

@@ -28,11 +28,13 @@ final class LongRows {
     }
 
     long get(int row, int word) {
+        assert row >= 0 && row < count : "row " + row + " of " + count;
         int at = begin + row;
         return blocks.get(at >> pool.blockBits())[offsetInBlock(at) + word];
     }
 
     void copyRow(int row, long[] target, int targetAt) {
+        assert row >= 0 && row < count : "row " + row + " of " + count;
         int at = begin + row;
         var block = blocks.get(at >> pool.blockBits());
         for (int word = 0; word < width; word++) target[targetAt + word] = block[offsetInBlock(at) + word];
@@ -78,6 +80,7 @@ final class LongRows {
 
     /// Drops the first rows, and frees their memory.
     void dropFirst(int dropped) {
+        assert dropped >= 0 && dropped <= count : "dropping " + dropped + " of " + count + " rows";
         begin += dropped;
         count -= dropped;
         for (; begin >= pool.blockRows(); begin -= pool.blockRows()) pool.release(blocks.removeFirst());

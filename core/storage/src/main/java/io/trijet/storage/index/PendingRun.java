@@ -33,6 +33,7 @@ final class PendingRun {
 
     /// Begins the run that covers the log up to `to`. `content` has `count` entries.
     void begin(long to, int count, RunFile.Content content) throws IOException {
+        assert draft == null : "run up to " + to + " started while one of " + entries + " entries is being written";
         draft = index.files.begin(to, content);
         entries = count;
         gathered = count;

@@ -45,6 +45,7 @@ final class RowBlocks {
 
     void release(long[] block) {
         usedBytes -= bytes(block.length / width);
+        assert usedBytes >= 0 : "released " + -usedBytes + " bytes more than were allocated";
         if (block.length == blockRows() * width) spare.addLast(block);
     }
 

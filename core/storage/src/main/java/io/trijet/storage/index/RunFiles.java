@@ -8,6 +8,7 @@ import io.trijet.storage.StorageMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -150,6 +151,9 @@ final class RunFiles implements AutoCloseable {
         if (runs.size() == 1) fsyncNow(runs.getFirst());
         if (runs.size() >= MAX_UNSYNCED) fsyncNow(runs.get(runs.size() - MAX_UNSYNCED));
         var run = draft.end();
+        assert follows(run) : "run from " + run.from() + " does not follow the index's end " + position();
+        assert runs.isEmpty() || runs.getFirst().isDurable()
+                : "run " + run.name() + " added before the oldest is durable";
         disk.rename(NEXT, run.name());
         nextSequence++;
         runs.add(run);
@@ -188,6 +192,8 @@ final class RunFiles implements AutoCloseable {
 
     /// Replaces the `old` runs with the merged `run`, which must be fsynced, and closes them.
     void replace(List<RunFile> old, RunFile run) throws IOException {
+        assert Collections.indexOfSubList(runs, old) >= 0
+                : "the " + old.size() + " sources of run " + run.name() + " are no longer consecutive runs";
         disk.rename(DRAFT, run.name());
         run.durable();
         int at = runs.indexOf(old.getFirst());

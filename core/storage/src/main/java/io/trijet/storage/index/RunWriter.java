@@ -41,6 +41,7 @@ final class RunWriter {
     /// Reads back the next `bytes` (at most `PIECE_BYTES`) of data written through `part`, and adds them to the
     /// checksum.
     void readBack(int bytes) throws IOException {
+        assert filled == 0 : "reading back would overwrite " + filled + " buffered bytes";
         var read = piece.asSlice(0, bytes);
         file.read(position, read);
         checksum.update(read.asByteBuffer());
@@ -64,6 +65,7 @@ final class RunWriter {
     }
 
     private MemorySegment room(int bytes) throws IOException {
+        assert bytes <= piece.byteSize() : bytes + " bytes exceed the buffer of " + piece.byteSize();
         if (filled + bytes > piece.byteSize()) write();
         filled += bytes;
         return piece.asSlice(filled - bytes, bytes);

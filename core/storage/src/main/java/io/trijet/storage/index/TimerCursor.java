@@ -33,6 +33,7 @@ public final class TimerCursor {
     /// Advances by one index entry, and returns it if it is a pending timer. Must not be called once `isOver` is
     /// true.
     public Optional<TimerKey> next() throws IOException {
+        assert !isOver() : "advanced past " + passed;
         try {
             var files = files();
             while (hasPassed(inFiles)) inFiles = files.next() ? files.key() : TimerKey.LAST;

@@ -171,6 +171,7 @@ final class ArchiveBlockCache {
     }
 
     private void take(Block block, MemorySegment bytes) {
+        assert bytes.byteSize() <= blockBytes : bytes.byteSize() + " bytes exceed a slot of " + blockBytes;
         try {
             int place = place();
             if (place < 0) {

@@ -13,6 +13,7 @@ final class GrowingBytes {
 
     /// Returns space for the next `bytes`, at most `FIRST_BYTES`. The space is valid until the next call.
     MemorySegment next(int bytes) {
+        assert bytes <= FIRST_BYTES : bytes + " bytes exceed the maximum of " + FIRST_BYTES;
         if (size + bytes > all.length) all = Arrays.copyOf(all, 2 * all.length);
         size += bytes;
         return MemorySegment.ofArray(all).asSlice(size - bytes, bytes);

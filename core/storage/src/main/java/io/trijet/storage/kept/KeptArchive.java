@@ -227,6 +227,7 @@ public final class KeptArchive implements ArchivedRecords {
     /// Prepares the file's upload, or returns empty if the file is corrupt. Reads the last record itself, because
     /// the file's record locations have no checksum.
     private Optional<Upload> upload(KeptFile file) {
+        assert !file.isArchived() && !file.isCut() : "upload of the archived or trimmed " + file.path();
         var shape = file.shape();
         try {
             long lastRecord = RecordLayout.position(file.record(kept.lastRecord(file), this), 0);

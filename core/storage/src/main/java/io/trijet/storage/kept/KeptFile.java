@@ -221,12 +221,14 @@ final class KeptFile {
 
     /// Trims the range to end at `position`, because another file holds the later records.
     void cutTo(long position, Consumer<IOException> damaged) {
+        assert from < position && position < to : position + " outside " + from + ".." + to + " of " + path();
         for (var extent : extents) extent.cutTo(position, damaged);
         to = position;
     }
 
     /// Trims the range to start at `position`, because another file holds the earlier records.
     void cutBelow(long position, Consumer<IOException> damaged) {
+        assert from < position && position < to : position + " outside " + from + ".." + to + " of " + path();
         for (var extent : extents) extent.cutBelow(position, damaged);
         from = position;
     }

@@ -52,6 +52,7 @@ final class KeptKeys {
 
     /// Packs a hash prefix and a record index into a key. Keys are never negative, so they sort by hash.
     static long key(long hash, int place) {
+        assert (place >>> PLACE_BITS) == 0 : "record index " + place + " exceeds " + PLACE_BITS + " bits";
         return hash >>> UNUSED_HASH_BITS << PLACE_BITS | place;
     }
 

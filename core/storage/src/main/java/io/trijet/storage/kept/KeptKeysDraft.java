@@ -36,6 +36,7 @@ final class KeptKeysDraft {
     }
 
     void add(long hash, int place) {
+        assert left == 0 : "key of record " + place + " added after " + left + " buckets were emitted";
         long key = KeptKeys.key(hash, place);
         int bucket = (int) (key >>> BUCKET_SHIFT);
         int at = counts[bucket]++;
@@ -79,6 +80,7 @@ final class KeptKeysDraft {
 
     /// Returns the block directory and its checksum, which follow the keys in the file.
     MemorySegment blocks() {
+        assert left == BUCKETS : "only " + left + " of " + BUCKETS + " buckets were emitted";
         if (inBlock > 0) endBlock();
         var all = rows.bytes();
         var ended = MemorySegment.ofArray(new byte[Math.toIntExact(all.byteSize() + Integer.BYTES)]);

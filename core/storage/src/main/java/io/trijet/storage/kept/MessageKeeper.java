@@ -242,6 +242,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private void rewrite(List<KeptFile> files) throws IOException {
+        assert copying == null : "rewrite of " + files.getFirst().path() + " during another copy";
         try {
             var copy = KeptCopy.ofFiles(sources(), files);
             if (copy.isDone()) {
