@@ -56,6 +56,8 @@ final class Candidate implements RoleState {
 
     /// Records a granted vote, and returns true if the granted votes form a majority.
     boolean onYes(int from) {
+        assert term == member.term() + (isReal ? 0 : 1)
+                : role() + " for term " + term + " counts a vote in term " + member.term();
         granted = granted.with(from);
         return isWon();
     }

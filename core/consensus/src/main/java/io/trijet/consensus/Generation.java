@@ -118,6 +118,8 @@ public record Generation(List<Founding> foundings) {
     /// Returns the position up to which this generation certainly matches `log`, which has no record of this
     /// generation; the start of the log if that cannot be determined.
     public long sharedWith(TermHistory log, long lastTerm, long committed) {
+        assert lastTerm < firstTerm()
+                : "the log has term " + lastTerm + " of the generation that starts at " + firstTerm();
         long shared = log.end();
         for (var founding : after(lastTerm).toList()) {
             var fork = founding.fork;

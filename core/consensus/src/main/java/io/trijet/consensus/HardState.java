@@ -11,6 +11,12 @@ public record HardState(long term, OptionalInt votedFor) {
         if (term < 0) throw new IllegalArgumentException("term must not be negative, was " + term);
     }
 
+    /// Returns true if this state may replace `before`: the term never decreases, and a vote is final in its term.
+    public boolean canSucceed(HardState before) {
+        if (term != before.term) return term > before.term;
+        return before.votedFor.isEmpty() || before.votedFor.equals(votedFor);
+    }
+
     boolean mayVoteFor(int candidate) {
         return votedFor.isEmpty() || votedFor.getAsInt() == candidate;
     }

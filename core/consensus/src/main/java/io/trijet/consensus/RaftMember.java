@@ -143,6 +143,7 @@ final class RaftMember {
     }
 
     void emit(Effect effect) {
+        assert !isFailed || effect instanceof Effect.Fail : "a failed member emits " + effect;
         effects.add(effect);
     }
 
@@ -201,6 +202,7 @@ final class RaftMember {
 
     /// Advances the leader's commit position and emits `Effect.Commit`.
     void commit(long position) {
+        assert roleState instanceof Leader : roleState.role() + " commits " + position + " in term " + term();
         assert position > committed : "commit would go from " + committed + " to " + position;
         committedTo(position);
         emit(new Effect.Commit(position));
@@ -234,6 +236,8 @@ final class RaftMember {
     }
 
     private void knowLeader(int leader) {
+        assert leaderOfTerm.orElse(leader) == leader
+                : "term " + term() + " has the leaders " + leaderOfTerm + " and " + leader;
         if (leaderOfTerm.isEmpty()) timeouts.leads(nowNanos);
         leaderOfTerm = OptionalInt.of(leader);
     }
@@ -281,6 +285,7 @@ final class RaftMember {
     }
 
     void save(HardState newer) {
+        assert newer.canSucceed(hardState) : "hard state would go from " + hardState + " to " + newer;
         hardState = newer;
         emit(new Effect.SaveHardState(newer));
     }
@@ -315,12 +320,17 @@ final class RaftMember {
     }
 
     void lead() {
+        assert roleState instanceof Candidate candidate && candidate.isReal() && candidate.isWon()
+                : roleState.role() + " has not won term " + term() + " in " + configuration;
+        assert hardState.votedFor().equals(OptionalInt.of(self())) : "member " + self() + " leads with " + hardState;
         knowLeader(self());
         int majority = Quorum.majority(configuration.next().size());
         change(new Leader(this), "elected by a majority of " + majority);
     }
 
     private void change(RoleState next, String why) {
+        assert isEligible || next instanceof Follower
+                : "an ineligible member becomes " + next.role() + " in term " + term();
         var before = roleState;
         roleState = next;
         emit(new Effect.ChangeRole(next.role(), term(), why));
