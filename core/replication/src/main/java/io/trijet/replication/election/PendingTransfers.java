@@ -60,6 +60,7 @@ public final class PendingTransfers {
     /// Starts tracking a transfer. Call before notifying the consensus core, which may immediately ask the target
     /// to take over. `why` is a human-readable reason.
     public void begin(NodeId to, String why, long nowNanos, Consumer<TransferOutcome> outcome) {
+        assert wanted.isEmpty() : "a transfer to " + to + " starts during one to " + to();
         local.listener().handsOver();
         lastNanos = nowNanos;
         wanted = Optional.of(new Wanted(to, why, nowNanos + patienceNanos, outcome));

@@ -96,6 +96,9 @@ public final class VoterAdmission {
     /// Returns true if a record was appended. Must be called on the leader of `term`, after its opening record is
     /// committed.
     public boolean propose(LeaderRole leading, long term) throws IOException {
+        assert parts.local().safeEnd() >= leading.openingEnd()
+                : "term " + term + " opens at " + leading.openingEnd() + ", past safe end "
+                        + parts.local().safeEnd();
         if (proposed.isPresent()) return false;
         for (var member : membership.others()) {
             if (isTrusted(member) || !leading.replicator(member).hasAllOwed()) continue;

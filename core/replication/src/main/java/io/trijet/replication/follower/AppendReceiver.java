@@ -240,6 +240,10 @@ public final class AppendReceiver {
     }
 
     private void copy(Append append, long here) throws IOException {
+        assert isAligned : "appends after " + append.previous() + " to a log that is not aligned with " + from;
+        assert append.previous().position() + here == parts.local().log().end()
+                : "appends " + here + " bytes after " + append.previous() + " to a log that ends at "
+                        + parts.local().log().end();
         var records = append.records().asSlice(here);
         try {
             long end = parts.local().log().appendCopy(records);
@@ -269,6 +273,7 @@ public final class AppendReceiver {
     }
 
     private void report(boolean isGap) {
+        assert isAligned : "acknowledges term " + term + " with a log that is not aligned with " + from;
         var local = parts.local();
         long written = local.log().writtenEnd();
         reported = local.progress();

@@ -151,6 +151,7 @@ public final class FollowerReplicator {
 
     /// Sends newly written records to the follower.
     void ship(long nowNanos) throws IOException {
+        assert !isStopped : "replicates to " + to + " after its role in term " + term + " has ended";
         if (!(progress instanceof Streaming(var stream))) return;
         if (stream.isCutOff()) {
             greet();

@@ -175,6 +175,7 @@ final class ReplicationProgress {
             send(bytes, nowNanos);
             next = after.get();
             sentEnd = Math.max(sentEnd, end);
+            assertInvariants();
             parts.meter().add(ReplicationMetric.BYTES_SHIPPED, bytes.byteSize());
             return (int) bytes.byteSize();
         } catch (CorruptRecordException _) {
@@ -221,6 +222,12 @@ final class ReplicationProgress {
     /// Sends the safe end now instead of with the next append.
     void reportSafeEnd(long nowNanos) {
         send(NOTHING, nowNanos);
+    }
+
+    private void assertInvariants() {
+        assert onDisk <= writtenThere && writtenThere <= sentEnd
+                : to + " has " + onDisk + " on disk, " + writtenThere + " written, " + sentEnd + " sent";
+        assert next.position() <= sentEnd : to + " continues at " + next + ", past the sent end " + sentEnd;
     }
 
     private boolean hasRoom() {
@@ -279,6 +286,7 @@ final class ReplicationProgress {
         }
         // Skip the retransmission of records that have arrived meanwhile.
         if (next.position() < writtenThere) next = pointAt(writtenThere).orElse(next);
+        assertInvariants();
         parts.meter().observe(ReplicationMetric.ACK_ROUND_TRIP, Math.max(0, nowNanos - appended.echoNanos()));
         boolean isMissing = appended.isGap() && appended.written() == writtenThere && next.position() > writtenThere;
         // Every append after a gap reports that gap, so retransmit only once per round trip.

@@ -394,6 +394,7 @@ public final class ReplicatedLog {
 
     /// Truncates the log like `cutTo`, but does not notify the broker, whose state will be replaced.
     public long cutQuietly(long position) throws IOException {
+        assert !leads : "the leader truncates its log from " + log.end() + " to " + position;
         state.gone();
         log.write();
         long messages = messagesFrom(position);

@@ -167,6 +167,8 @@ public final class ReplicatedState {
         public void takesState(HardStateStore.Snapshot snapshot) {
             long known = owner.safeEnd();
             long safeEnd = snapshot.stateAt().position();
+            assert safeEnd <= log.persistedEnd()
+                    : "snapshot state at " + safeEnd + " past persisted end " + log.persistedEnd();
             owner.placeSafeEnd(safeEnd);
             if (safeEnd == 0) owner.listener().truncated(0);
             else owner.listener().restored(safeEnd, snapshot.state());

@@ -44,6 +44,8 @@ final class CurrentRole {
 
     /// Appends the record that opens `term`. The member leads once `lead` is called.
     LeaderRole openTerm(long term, CommitRule rule, String why) throws IOException {
+        assert term == parts.store().remembered().term()
+                : "opens term " + term + " with " + parts.store().remembered();
         var local = parts.local();
         long openingEnd = local.log().append(RecordKind.TERM_OPENING, term, 0, (_, _) -> {});
         local.log().write();
@@ -63,6 +65,7 @@ final class CurrentRole {
 
     /// Starts replicating in the opened term, and lets the broker accept messages.
     void lead(LeaderRole leading) {
+        assert role == leading : "starts " + leading.leadership() + " in the role " + role.name();
         leading.begin();
         context.leadershipChanged();
         parts.local().acknowledgement(leading.acknowledgement());
@@ -71,6 +74,8 @@ final class CurrentRole {
 
     /// Becomes a follower in `term`. `leader` is empty if it is not known yet.
     void follow(long term, Optional<NodeId> leader, String why) {
+        assert term == parts.store().remembered().term()
+                : "follows in term " + term + " with " + parts.store().remembered();
         logger.info(
                 "broker={} role=follower term={} leader={} why=\"{}\" node={}",
                 parts.shard(),

@@ -111,6 +111,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         }
         log.write();
         long term = store.remembered().term();
+        assert !isGranted || term >= ask.term() : "promises term " + ask.term() + " with saved term " + term;
         boolean confirms = confirms() && rollback.isCompared(from);
         send(from, new TermAnswer(ask.term(), isGranted, confirms, term, log.lastPoint()));
     }

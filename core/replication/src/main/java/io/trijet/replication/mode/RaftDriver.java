@@ -7,6 +7,7 @@ import io.trijet.consensus.Event;
 import io.trijet.consensus.HardState;
 import io.trijet.consensus.LogEnd;
 import io.trijet.consensus.MemberSet;
+import io.trijet.consensus.RaftMessage;
 import io.trijet.consensus.RaftRole;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
@@ -176,6 +177,8 @@ final class RaftDriver {
     boolean changeVoters(MemberSet wanted) throws IOException {
         var next = core.towards(wanted);
         if (next.isEmpty()) return false;
+        assert core.configuration().end() <= core.committed()
+                : "replaces " + core.configuration() + " at commit position " + core.committed();
         var record = configurations.proposal(core.term(), next.get());
         var payload = record.payload();
         long end = local.log()
@@ -210,9 +213,7 @@ final class RaftDriver {
     private void carryOut(Effect effect) throws IOException {
         switch (effect) {
             case Effect.SaveHardState(var hardState) -> save(hardState);
-            case Effect.Send(int to, var message) ->
-                // A voter that is not in this node's member list yet cannot be contacted.
-                membership.member(to).ifPresent(voter -> member.send(voter, new MemberMessage.Election(message)));
+            case Effect.Send(int to, var message) -> send(to, message);
             case Effect.ChangeRole(RaftRole.Leader _, long term, var why) -> lead(term, why);
             case Effect.ChangeRole(RaftRole.Follower(var leader), long term, var why) ->
                 follow(term, member(leader), why);
@@ -224,6 +225,24 @@ final class RaftDriver {
             case Effect.Unfence(var why) -> transfers.unfenced(why);
             case Effect.Fail(var why) -> local.fail(new IOException(why));
         }
+    }
+
+    private void send(int to, RaftMessage message) {
+        assert isVoteSaved(to, message) : "sends " + message + " to member " + to + " with " + store.remembered();
+        // A voter that is not in this node's member list yet cannot be contacted.
+        membership.member(to).ifPresent(voter -> member.send(voter, new MemberMessage.Election(message)));
+    }
+
+    /// Returns false if the message grants or implies a vote that is not on disk.
+    private boolean isVoteSaved(int to, RaftMessage message) {
+        var saved = store.remembered();
+        return switch (message) {
+            case RaftMessage.Vote(long term, boolean granted) ->
+                !granted || (saved.term() == term && saved.vote().equals(OptionalInt.of(to)));
+            case RaftMessage.AskVote request ->
+                saved.term() == request.term() && saved.vote().isPresent();
+            case RaftMessage.AskPreVote _, RaftMessage.PreVote _, RaftMessage.TakeOver _ -> true;
+        };
     }
 
     private void save(HardState hardState) throws IOException {

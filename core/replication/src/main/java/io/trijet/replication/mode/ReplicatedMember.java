@@ -392,6 +392,7 @@ abstract class ReplicatedMember
     @Override
     public void whenServed(long position, Runnable then) {
         assert lane.isCurrent() : "whenServed outside of the lane";
+        assert position <= local.safeEnd() : "waits for " + position + " past safe end " + local.safeEnd();
         if (role() instanceof LeaderRole leading) leading.whenServed(position, then);
         else then.run();
     }

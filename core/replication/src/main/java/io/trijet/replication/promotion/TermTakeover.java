@@ -274,6 +274,9 @@ public final class TermTakeover implements ReplicaRole {
     }
 
     private void lead(long term, Decision.Go go) throws IOException {
+        assert !(phase instanceof Done) : "the promotion to term " + term + " has already reported its outcome";
+        assert term == parts.store().remembered().term()
+                : "takes over term " + term + " with " + parts.store().remembered();
         enter(new Done());
         if (go.isLossAccepted()) {
             parts.meter().add(ReplicationMetric.DATA_LOSS_ACCEPTED, 1);

@@ -221,6 +221,8 @@ public final class RangeRepair {
     }
 
     private void repair(Fetching whole, long nowNanos) throws IOException {
+        assert whole.here == whole.bytes.byteSize()
+                : "repairs " + whole.corruptRange + " with only " + whole.here + " bytes";
         whole.askedNanos = nowNanos;
         if (parts.local().log().repair(whole.corruptRange, whole.bytes)) {
             parts.meter().add(ReplicationMetric.RANGES_FETCHED, 1);

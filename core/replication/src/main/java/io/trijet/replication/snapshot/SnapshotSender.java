@@ -119,6 +119,8 @@ public final class SnapshotSender {
 
     private void send() {
         var state = snapshot.state();
+        assert arrived <= next && next <= state.byteSize()
+                : to + " has received " + arrived + " and continues at " + next + " of " + state.byteSize();
         long size = Math.min(parts.config().shipping().chunkBytes(), state.byteSize() - next);
         long lossy = parts.store().remembered().lossy();
         var piece = state.asSlice(next, size);

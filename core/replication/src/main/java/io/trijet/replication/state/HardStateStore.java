@@ -135,7 +135,8 @@ public final class HardStateStore {
 
     /// Saves the hard state. Durable on return.
     public void save(Remembered changed) throws IOException {
-        assert changed.term() >= remembered.term() : "term " + changed.term() + " after " + remembered.term();
+        assert changed.hardState().canSucceed(remembered.hardState()) : changed + " after " + remembered;
+        assert changed.lossy() >= remembered.lossy() : "lossy term " + changed.lossy() + " after " + remembered.lossy();
         if (changed.equals(remembered)) return;
         var to = new BigEndianWriter(64)
                 .putByte(VERSION)

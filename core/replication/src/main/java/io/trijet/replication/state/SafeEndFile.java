@@ -34,7 +34,7 @@ public final class SafeEndFile {
         return file.hasRoom();
     }
 
-    /// Writes a higher safe end without waiting for the fsync. Does nothing while another fsync is in flight, or
+    /// Writes a changed safe end without waiting for the fsync. Does nothing while another fsync is in flight, or
     /// the disk is full.
     public void raise(long safeEnd, Lane lane, Consumer<IOException> failed) throws IOException {
         if (safeEnd == marked || !file.isFree()) return;
