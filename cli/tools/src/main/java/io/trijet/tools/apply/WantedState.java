@@ -72,8 +72,7 @@ public record WantedState(
             return new WantedState(
                     sections, topics, groups, roles, users, cluster.checked(settings), places, emptyFiles);
         } catch (ErrorResponse rejection) {
-            if (rejection.code() != ExitCode.REJECTED || rejection.responseCode() == ResponseCode.NO_PERMISSION)
-                throw rejection;
+            if (!isInvalid(rejection)) throw rejection;
             var faults = new FileErrors();
             locate(rejection.remark(), cluster, faults);
             faults.check();
@@ -109,7 +108,13 @@ public record WantedState(
             var _ = cluster.checked(one);
             return Optional.empty();
         } catch (ErrorResponse rejection) {
+            if (!isInvalid(rejection)) throw rejection;
             return Optional.of(rejection.remark());
         }
+    }
+
+    /// Returns whether the cluster rejected the settings themselves, rather than being busy or denying permission.
+    private static boolean isInvalid(ErrorResponse rejection) {
+        return rejection.code() == ExitCode.REJECTED && rejection.responseCode() != ResponseCode.NO_PERMISSION;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.tools.wire.NoResponse;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -56,7 +57,8 @@ record CredentialsFile(Path place, Path fresh) {
         try {
             change.make();
         } catch (Failure e) {
-            if (e.code() == ExitCode.TRY_AGAIN) throw e.withHint("if the change was made, the secret is in " + fresh);
+            boolean mayBeMade = e.code() == ExitCode.TRY_AGAIN || (e instanceof NoResponse lost && lost.wasSent());
+if (mayBeMade) throw e.withHint("if the change was made, the secret is in " + fresh);
             delete();
             throw e;
         }

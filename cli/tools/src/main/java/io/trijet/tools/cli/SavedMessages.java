@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.protocol.ResponseCode;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
@@ -90,8 +91,8 @@ record SavedMessages(Path file, long skip) {
         try {
             var queue =
                     new MessageQueue(saved.getTopic(), line.path("brokerName").asString(""), saved.getQueueId());
-            boolean isThere = queues.computeIfAbsent(saved.getTopic(), topic -> queues(producer, topic))
-                    .contains(queue);
+            if (!queues.containsKey(saved.getTopic())) queues.put(saved.getTopic(), queues(producer, saved.getTopic()));
+            boolean isThere = queues.getOrDefault(saved.getTopic(), Set.of()).contains(queue);
             var result = isThere ? producer.send(message, queue) : producer.send(message);
             return result.getSendStatus() == SendStatus.SEND_OK ? "" : "stored, but " + result.getSendStatus();
         } catch (InterruptedException e) {
@@ -111,12 +112,15 @@ record SavedMessages(Path file, long skip) {
         return message;
     }
 
-    private static Collection<MessageQueue> queues(DefaultMQProducer producer, String topic) {
+    /// Returns the topic's writable queues; none if it does not exist yet, because a send may create it. Any other
+    /// error is thrown: without the queues, the messages would lose their order.
+    static Collection<MessageQueue> queues(DefaultMQProducer producer, String topic) throws MQClientException {
         try {
             return producer.fetchPublishMessageQueues(topic);
-        } catch (MQClientException _) {
-            // The topic is not there yet: sending makes it, or says why not.
-            return Set.of();
+        } catch (MQClientException e) {
+            if (e.getCause() instanceof MQClientException cause
+                    && cause.getResponseCode() == ResponseCode.TOPIC_NOT_EXIST) return Set.of();
+            throw e;
         }
     }
 }

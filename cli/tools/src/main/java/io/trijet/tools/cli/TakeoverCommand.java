@@ -206,7 +206,7 @@ public final class TakeoverCommand {
                         ? broker + " is empty: it can be shut down, with SIGTERM"
                         : "WARNING: deal with the " + unchecked + " above before you shut down " + broker
                                 + " with SIGTERM. Nothing else is left on it"
-                                + (unchecked.contains("dead letters") && !watch.isOwn()
+                                + (last.hasDeadLetters() && !watch.isOwn()
                                         ? ". trijet takeover dead-letters copies the dead letters"
                                         : ""));
     }

@@ -303,12 +303,13 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         T ask() throws Failure;
     }
 
-    /// For optional information: empty if the broker returns an error, unless it is only busy.
+    /// Runs a query that not every broker or client supports. Returns empty after an error response, unless the broker
+    /// is busy or denies permission: RocketMQ reports a missing feature with a general error code.
     static <T> Optional<T> whereKnown(Query<T> query) throws Failure {
         try {
             return Optional.of(query.ask());
-        } catch (Failure e) {
-            if (isPassing(e)) throw e;
+        } catch (ErrorResponse e) {
+            if (isPassing(e) || e.responseCode() == ResponseCode.NO_PERMISSION) throw e;
             return Optional.empty();
         }
     }

@@ -9,6 +9,9 @@ import java.util.Set;
 ///
 /// `openTopics` are the topics for which it was reopened to producers.
 public record Remainder(String broker, double sendsPerSecond, List<Finding> findings, List<String> openTopics) {
+    /// The subject of findings about dead letters that have not been copied.
+    static final String DEAD_LETTERS = "dead letters";
+
     public Remainder {
         findings = List.copyOf(findings);
         openTopics = List.copyOf(openTopics);
@@ -41,5 +44,9 @@ public record Remainder(String broker, double sendsPerSecond, List<Finding> find
         return findings.stream().noneMatch(finding -> finding.verdict() == Finding.Verdict.PENDING)
                 && openTopics.isEmpty()
                 && sendsPerSecond < 0.01;
+    }
+
+    public boolean hasDeadLetters() {
+        return findings.stream().anyMatch(finding -> finding.what().equals(DEAD_LETTERS));
     }
 }

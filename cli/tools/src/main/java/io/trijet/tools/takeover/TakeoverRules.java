@@ -140,7 +140,7 @@ final class TakeoverRules {
         return broker.deadLetters().entrySet().stream()
                 .map(group -> new Finding(
                         Verdict.DIFFERS,
-                        "dead letters",
+                        Remainder.DEAD_LETTERS,
                         group.getKey(),
                         group.getValue() + " are only on " + broker.name()))
                 .toList();

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
+import java.util.Optional;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ClientConnection;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
 import io.trijet.protocol.CatalogPages;
@@ -278,31 +281,28 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return queues;
     }
 
-    /// The ids of the group's connected consumers. Brokers return an error for a group that has none.
+    /// Returns the client ids of the group's connected consumers.
     public List<String> members(String group) throws Failure {
-        try {
-            return ask(
-                            List.copyOf(leaders().values()),
-                            RequestCode.GET_CONSUMER_LIST_BY_GROUP,
-                            Fields.of("consumerGroup", group),
-                            body -> NameList.fromJson("consumerIdList", body))
-                    .names();
-        } catch (Failure e) {
-            if (e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN) throw e;
-            return List.of();
-        }
+        return consumers(group).stream()
+                .flatMap(consumers -> consumers.connections().stream())
+                .map(ClientConnection::clientId)
+                .toList();
     }
 
-    /// Whether its connected consumers broadcast.
+    /// Returns whether the group has connected consumers in broadcast mode.
     public boolean broadcasts(String group) throws Failure {
-        return !members(group).isEmpty()
-                && ask(
-                                        List.copyOf(leaders().values()),
-                                        RequestCode.GET_CONSUMER_CONNECTION_LIST,
-                                        Fields.of("consumerGroup", group),
-                                        ConsumerConnections::fromJson)
-                                .model()
-                        == MessageModel.BROADCASTING;
+        return consumers(group).filter(consumers -> consumers.model() == MessageModel.BROADCASTING).isPresent();
+    }
+
+    /// Returns the group's connections; empty only if the broker reports that no consumer is online.
+    private Optional<ConsumerConnections> consumers(String group) throws Failure {
+        try {
+            return Optional.of(ask(List.copyOf(leaders().values()), RequestCode.GET_CONSUMER_CONNECTION_LIST,
+                    Fields.of("consumerGroup", group), ConsumerConnections::fromJson));
+        } catch (ErrorResponse e) {
+            if (e.responseCode() != ResponseCode.CONSUMER_NOT_ONLINE) throw e;
+            return Optional.empty();
+        }
     }
 
     /// From now on the group goes on at this offset.

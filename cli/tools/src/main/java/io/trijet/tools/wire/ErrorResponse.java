@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
-import io.trijet.protocol.Frame;
+import io.trijet.protocol.Response;
 import io.trijet.tools.exit.Failure;
 
 /// An error response from a broker or name server.
@@ -11,7 +11,7 @@ public final class ErrorResponse extends Failure {
     private final int responseCode;
     private final String remark;
 
-    ErrorResponse(int exitCode, int request, Frame answer, String hint) {
+    ErrorResponse(int exitCode, int request, Response answer, String hint) {
         super(exitCode, "request " + request + " failed with code " + answer.code() + ": " + answer.remark(), hint);
         responseCode = answer.code();
         remark = String.valueOf(answer.remark());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
+import java.util.Set;
+import io.trijet.protocol.RequestCode;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
@@ -27,6 +29,10 @@ import java.util.List;
 public record Requests(CallerIdentity caller, Duration patience, int tries) {
     private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
 
+    /// The requests that also fail with `NO_PERMISSION` if the user that they name does not exist, as in RocketMQ.
+    private static final Set<Integer> ABOUT_A_USER = Set.of(RequestCode.AUTH_UPDATE_USER, RequestCode.AUTH_CREATE_ACL,
+            RequestCode.AUTH_GIVE_ROLES, RequestCode.AUTH_ROTATE_SECRET, RequestCode.AUTH_FINISH_ROTATION);
+
     public static Requests as(CallerIdentity caller) {
         return new Requests(caller, USUAL_PATIENCE, 1);
     }
@@ -49,36 +55,37 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
     /// The answer of the first address that gives one, whatever it says.
     Frame answer(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
         var troubles = new ArrayList<String>();
+        boolean wasSent = false;
         for (var address : addresses) {
             for (int i = 0; i < tries; i++) {
                 try (var client = RemotingClient.connect(address, patience, caller)) {
-                    return client.ask(code, fields, body);
+                    wasSent = true;
+return client.ask(code, fields, body);
                 } catch (IOException e) {
                     troubles.add(address + ": " + e.getMessage());
                     if (!(e instanceof SocketTimeoutException)) break;
                 }
             }
         }
-        throw new Failure(
-                ExitCode.UNREACHABLE,
-                "no server is responding (" + String.join("; ", troubles) + ")",
-                "is the cluster up, and can this machine reach it?"
-                        + " Specify it with --cluster, --namesrv or NAMESRV_ADDR");
+        throw new NoResponse(troubles, wasSent);
     }
 
     /// The answer of that node, if it is a success.
     public static Frame checked(Address address, int code, Frame answer) throws Failure {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
-        throw new ErrorResponse(exitCodeFor(answer.code()), code, answer, hintFor(address, answer));
+        throw failure(address, code, Response.of(answer));
     }
 
-    private static String hintFor(Address address, Frame answer) {
-        if (answer.code() != ResponseCode.NO_PERMISSION) return "asked " + address;
-        // RocketMQ's code and words for a user that does not exist.
-        return String.valueOf(answer.remark()).contains("is not exist")
-                ? "trijet user list shows the users"
-                : "specify an authorized user: TRIJET_CREDENTIALS=FILE"
-                        + " with the lines 'accessKey: ...' and 'secretKey: ...'";
+    /// Converts an error response to the request `code` into a failure with an exit code and a hint.
+    static ErrorResponse failure(Address address, int code, Response error) {
+        return new ErrorResponse(exitCodeFor(error.code()), code, error, hintFor(address, code, error));
+    }
+
+    private static String hintFor(Address address, int code, Response error) {
+        if (error.code() != ResponseCode.NO_PERMISSION) return "asked " + address;
+        var credentials = "specify an authorized user: TRIJET_CREDENTIALS=FILE"
+                + " with the lines 'accessKey: ...' and 'secretKey: ...'";
+        return ABOUT_A_USER.contains(code) ? "trijet user list shows the users; or " + credentials : credentials;
     }
 
     private static int exitCodeFor(int responseCode) {

@@ -143,4 +143,13 @@ final class InventoryReaderTest {
             assertThat(TakeoverRules.judge(old)).containsAll(left.findings());
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RequestCode.AUTH_LIST_USER, RequestCode.AUTH_LIST_ACL, RequestCode.GET_ALL_PRODUCER_INFO})
+    void a_list_that_the_user_may_not_read_is_not_empty(int denied) throws Exception {
+        try (var broker = new AnsweringBroker(request ->
+                request.code() == denied ? Response.reject(ResponseCode.NO_PERMISSION, "denied") : answer(request))) {
+            assertThatThrownBy(() -> reader(broker).read()).isInstanceOf(Failure.class).hasMessageContaining("denied");
+        }
+    }
 }
