@@ -77,6 +77,10 @@ public final class CatalogPages {
 
     /// Returns the answer's body. Throws `IllegalArgumentException` if the table never stays still long enough.
     public JsonObject add(Frame answer) {
+        return add(Response.of(answer));
+    }
+
+    public JsonObject add(Response answer) {
         var body = Json.readObject(answer.body());
         var page = body.object(table.entries).map(JsonObject::members).orElse(List.of());
         for (var entry : page) entries.put(JsonObject.asText("a name", entry.key()), entry.value());

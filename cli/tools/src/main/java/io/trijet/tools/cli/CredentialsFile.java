@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.tools.wire.NoResponse;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.NoResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ record CredentialsFile(Path place, Path fresh) {
             change.make();
         } catch (Failure e) {
             boolean mayBeMade = e.code() == ExitCode.TRY_AGAIN || (e instanceof NoResponse lost && lost.wasSent());
-if (mayBeMade) throw e.withHint("if the change was made, the secret is in " + fresh);
+            if (mayBeMade) throw e.withHint("if the change was made, the secret is in " + fresh);
             delete();
             throw e;
         }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
-import java.util.Optional;
-import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.body.ClientConnection;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
 import io.trijet.protocol.CatalogPages;
@@ -11,7 +8,9 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
+import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumerConnections;
@@ -32,6 +31,7 @@ import io.trijet.tools.exit.Failure;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -291,14 +291,19 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// Returns whether the group has connected consumers in broadcast mode.
     public boolean broadcasts(String group) throws Failure {
-        return consumers(group).filter(consumers -> consumers.model() == MessageModel.BROADCASTING).isPresent();
+        return consumers(group)
+                .filter(consumers -> consumers.model() == MessageModel.BROADCASTING)
+                .isPresent();
     }
 
     /// Returns the group's connections; empty only if the broker reports that no consumer is online.
     private Optional<ConsumerConnections> consumers(String group) throws Failure {
         try {
-            return Optional.of(ask(List.copyOf(leaders().values()), RequestCode.GET_CONSUMER_CONNECTION_LIST,
-                    Fields.of("consumerGroup", group), ConsumerConnections::fromJson));
+            return Optional.of(ask(
+                    List.copyOf(leaders().values()),
+                    RequestCode.GET_CONSUMER_CONNECTION_LIST,
+                    Fields.of("consumerGroup", group),
+                    ConsumerConnections::fromJson));
         } catch (ErrorResponse e) {
             if (e.responseCode() != ResponseCode.CONSUMER_NOT_ONLINE) throw e;
             return Optional.empty();

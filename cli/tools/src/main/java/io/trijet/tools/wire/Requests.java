@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
-import java.util.Set;
-import io.trijet.protocol.RequestCode;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.json.Json;
@@ -21,6 +20,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// The single path by which the tools send requests to brokers and name servers, Trijet's or RocketMQ's: one connection
 /// for each request, and a `Failure` with an exit code for anything but success.
@@ -30,8 +30,12 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
     private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
 
     /// The requests that also fail with `NO_PERMISSION` if the user that they name does not exist, as in RocketMQ.
-    private static final Set<Integer> ABOUT_A_USER = Set.of(RequestCode.AUTH_UPDATE_USER, RequestCode.AUTH_CREATE_ACL,
-            RequestCode.AUTH_GIVE_ROLES, RequestCode.AUTH_ROTATE_SECRET, RequestCode.AUTH_FINISH_ROTATION);
+    private static final Set<Integer> ABOUT_A_USER = Set.of(
+            RequestCode.AUTH_UPDATE_USER,
+            RequestCode.AUTH_CREATE_ACL,
+            RequestCode.AUTH_GIVE_ROLES,
+            RequestCode.AUTH_ROTATE_SECRET,
+            RequestCode.AUTH_FINISH_ROTATION);
 
     public static Requests as(CallerIdentity caller) {
         return new Requests(caller, USUAL_PATIENCE, 1);
@@ -60,7 +64,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
             for (int i = 0; i < tries; i++) {
                 try (var client = RemotingClient.connect(address, patience, caller)) {
                     wasSent = true;
-return client.ask(code, fields, body);
+                    return client.ask(code, fields, body);
                 } catch (IOException e) {
                     troubles.add(address + ": " + e.getMessage());
                     if (!(e instanceof SocketTimeoutException)) break;

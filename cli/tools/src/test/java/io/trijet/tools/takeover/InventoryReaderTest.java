@@ -149,7 +149,9 @@ final class InventoryReaderTest {
     void a_list_that_the_user_may_not_read_is_not_empty(int denied) throws Exception {
         try (var broker = new AnsweringBroker(request ->
                 request.code() == denied ? Response.reject(ResponseCode.NO_PERMISSION, "denied") : answer(request))) {
-            assertThatThrownBy(() -> reader(broker).read()).isInstanceOf(Failure.class).hasMessageContaining("denied");
+            assertThatThrownBy(() -> reader(broker).read())
+                    .isInstanceOf(Failure.class)
+                    .hasMessageContaining("denied");
         }
     }
 }

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
-import io.trijet.protocol.ResponseCode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClusterAdminTest {
     @Test
@@ -26,7 +26,8 @@ final class ClusterAdminTest {
     @ValueSource(ints = {ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_ERROR, ResponseCode.SYSTEM_BUSY})
     void an_error_does_not_mean_that_a_group_has_no_consumers(int code) throws Exception {
         try (var broker = new AnsweringBroker(request -> Response.reject(
-                "idle".equals(request.fields().get("consumerGroup")) ? ResponseCode.CONSUMER_NOT_ONLINE : code, "no"))) {
+                "idle".equals(request.fields().get("consumerGroup")) ? ResponseCode.CONSUMER_NOT_ONLINE : code,
+                "no"))) {
             var admin = new ClusterAdmin(List.of(Address.parse(broker.address())));
 
             assertThat(admin.members("idle")).isEmpty();
