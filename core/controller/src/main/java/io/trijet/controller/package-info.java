@@ -2,7 +2,7 @@
 /// Cluster-wide changes: topics, consumer groups, users, settings, membership and upgrades. The first shard's leader
 /// decides them and stores them in its log. The name server (`route`, `foreign`) runs on every node.
 ///
-/// The controller elects no leaders; each shard does that in `replication`. `broker.node.ClusterFeatures` assembles
+/// The controller elects no leaders; each shard does that in `replication`. `broker.node.ControllerAssembly` assembles
 /// these packages.
 @NullMarked
 package io.trijet.controller;

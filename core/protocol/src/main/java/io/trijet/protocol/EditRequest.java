@@ -30,6 +30,9 @@ import java.util.TreeMap;
 public sealed interface EditRequest extends Request.Encodable, JsonBody {
     int MAX_EDITS = 256;
 
+    /// The maximum number of topics and groups that one request deletes. Each deletion is work for every shard.
+    int MAX_DELETIONS = 16;
+
     List<Command> COMMANDS = List.of(
             command(
                     to("PREVIEW_EDITS", RequestCode.PREVIEW_EDITS, NODE, LEADER),
@@ -109,7 +112,7 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
     private static ApplyEdits readApply(Command.Routing routing, JsonObject body) {
         var request =
                 new ApplyEdits(readEdits(body), new ExpectedState(body.table("expected")), routing.scope() == MEMBERS);
-        if (request.code() != routing.code())
+        if (routing.code() == RequestCode.APPLY_EDITS && isGuarded(request.edits()))
             throw new MalformedJsonException("these edits need request code " + request.code());
         return request;
     }
@@ -118,7 +121,10 @@ public sealed interface EditRequest extends Request.Encodable, JsonBody {
         int count = body.array("edits").size();
         if (count > MAX_EDITS)
             throw new MalformedJsonException("it has " + count + " edits; the maximum is " + MAX_EDITS);
-        return body.list("edits", EditJson::read);
+        var edits = body.list("edits", EditJson::read);
+        if (edits.stream().filter(edit -> edit instanceof Edit.Delete<?>).count() > MAX_DELETIONS)
+            throw new MalformedJsonException("it deletes more than " + MAX_DELETIONS + " topics and groups");
+        return edits;
     }
 
     /// Returns the permissions that RocketMQ's request for the same change needs.

@@ -37,13 +37,13 @@ final class RequestAccessTest {
             GET_TOPIC_CONFIG GET_TOPIC_STATS_INFO INVOKE_BROKER_TO_GET_CONSUMER_STATUS QUERY_CONSUME_QUEUE \
             QUERY_CONSUME_TIME_SPAN QUERY_SUBSCRIPTION_BY_CONSUMER QUERY_TOPICS_BY_CONSUMER \
             QUERY_TOPIC_CONSUME_BY_WHO VIEW_BROKER_STATS_DATA LIST_TRANSACTIONS
-            none producer consumer viewer owner operator: CHECK_CLIENT_CONFIG GET_ALL_SUBSCRIPTIONGROUP_CONFIG \
+            none producer consumer viewer owner operator: PREVIEW_EDITS CHECK_CLIENT_CONFIG GET_ALL_SUBSCRIPTIONGROUP_CONFIG \
             GET_ALL_TOPIC_CONFIG GET_ALL_TOPIC_LIST_FROM_NAMESERVER GET_BROKER_CLUSTER_INFO GET_BROKER_CONFIG \
             GET_BROKER_HA_STATUS GET_BROKER_RUNTIME_INFO GET_NAMESRV_CONFIG GET_SYSTEM_TOPIC_LIST_FROM_BROKER \
             GET_SYSTEM_TOPIC_LIST_FROM_NS GET_TOPICS_BY_CLUSTER SEND_REPLY_MESSAGE SEND_REPLY_MESSAGE_V2
             consumer: ACK_MESSAGE BATCH_ACK_MESSAGE CHANGE_MESSAGE_INVISIBLETIME CONSUMER_SEND_MSG_BACK CONSUME_MESSAGE_DIRECTLY HEART_BEAT LITE_PULL_MESSAGE LOCK_BATCH_MQ \
             NOTIFICATION POP_MESSAGE PULL_MESSAGE QUERY_ASSIGNMENT UNLOCK_BATCH_MQ UNREGISTER_CLIENT
-            owner: DELETE_SUBSCRIPTIONGROUP DELETE_TOPIC_IN_BROKER DELETE_TOPIC_IN_NAMESRV \
+            owner: APPLY_EDITS APPLY_GUARDED_EDITS APPLY_EDITS_FOR_OPERATOR DELETE_SUBSCRIPTIONGROUP DELETE_TOPIC_IN_BROKER DELETE_TOPIC_IN_NAMESRV \
             INVOKE_BROKER_TO_RESET_OFFSET SET_MESSAGE_REQUEST_MODE UPDATE_AND_CREATE_SUBSCRIPTIONGROUP \
             UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST UPDATE_AND_CREATE_TOPIC UPDATE_AND_CREATE_TOPIC_LIST
             producer: END_TRANSACTION RECALL_MESSAGE SEND_BATCH_MESSAGE SEND_MESSAGE SEND_MESSAGE_V2
@@ -98,6 +98,7 @@ final class RequestAccessTest {
                 + "]}],\"subscriptionData\":" + subscription
                 + ",\"mqSet\":[{\"topic\":\"T\",\"brokerName\":\"b\",\"queueId\":0}]"
                 + ",\"topicConfigList\":[{\"topicName\":\"T\"}],\"groupConfigList\":[{\"groupName\":\"G\"}]"
+                + ",\"edits\":[{\"type\":\"deleteTopic\",\"name\":\"T\",\"brokers\":\"all\"}]"
                 + ",\"acks\":[{\"c\":\"G\",\"t\":\"T\",\"b\":\"AQ==\"}]"
                 + ",\"policies\":[{\"entries\":[{\"resource\":\"*\",\"actions\":[\"All\"],\"decision\":\"Allow\"}]}]}";
         return command.read(new Frame(

@@ -33,8 +33,6 @@ import io.trijet.broker.pop.PopParts;
 import io.trijet.broker.pull.PullHandler;
 import io.trijet.broker.retry.SendBackHandler;
 import io.trijet.broker.send.SendHandler;
-import io.trijet.controller.catalog.CatalogDeletions;
-import io.trijet.controller.group.GroupAdministration;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.dispatch.client.ClientRegistry;
 import io.trijet.dispatch.client.ClusterClients;
@@ -51,8 +49,7 @@ import java.util.List;
 final class ConsumerFeatures {
     private ConsumerFeatures() {}
 
-    static List<Feature> of(
-            ShardServices services, SubscriptionGroups groups, SendHandler sends, CatalogDeletions deletions) {
+    static List<Feature> of(ShardServices services, SubscriptionGroups groups, SendHandler sends) {
         var context = services.context();
         var node = services.node();
         var offsets = consumerOffsets(services);
@@ -69,7 +66,7 @@ final class ConsumerFeatures {
                 memberships,
                 groups);
         var features = new ArrayList<Feature>();
-        if (context.isFirst()) features.addAll(ofMembers(services, groups, deletions, peers));
+        if (context.isFirst()) features.addAll(ofMembers(services, groups, peers));
         features.add(groupProgress(services, groups, offsets));
         features.add(accountQueries(services, offsets, resets));
         features.add(expirySweep(services, drops));
@@ -113,7 +110,7 @@ final class ConsumerFeatures {
 
     /// A node has one registry of clients, and knows those of the others; the first shard's lane keeps them.
     private static List<Feature> ofMembers(
-            ShardServices services, SubscriptionGroups groups, CatalogDeletions deletions, RegistrationBarrier peers) {
+            ShardServices services, SubscriptionGroups groups, RegistrationBarrier peers) {
         var context = services.context();
         var config = context.config();
         var node = services.node();
@@ -160,7 +157,6 @@ final class ConsumerFeatures {
                                 state.changes(),
                                 level,
                                 context.config().settings().protocol())),
-                new GroupAdministration(context, state.machine(), state.changes(), groups, deletions, level),
                 new ClientQueries(context.clock(), registry, known, peers));
     }
 

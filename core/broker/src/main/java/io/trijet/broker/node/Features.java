@@ -12,7 +12,6 @@ import io.trijet.broker.timer.TimerLog;
 import io.trijet.broker.topic.DeletedStateCleaner;
 import io.trijet.broker.topic.TopicCreator;
 import io.trijet.broker.transaction.Transactions;
-import io.trijet.controller.catalog.CatalogDeletions;
 import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.shard.feature.Feature;
 import io.trijet.shard.index.IndexAdmission;
@@ -29,9 +28,9 @@ final class Features {
         var state = services.state();
         var maker = topicCreator(services);
         var locks = queueLocks(services);
-        var groups = new SubscriptionGroups(context.config(), state.catalog(), state.topics(), state.machine());
+        var groups = new SubscriptionGroups(
+                context.config(), state.catalog(), services.node().cluster().level(), state.machine());
         var sends = sendHandler(services, groups, maker, locks);
-        var deletions = new CatalogDeletions(state.machine(), context.config()::shards);
         var features = new ArrayList<Feature>();
         // First, so that a new leader logs its generation before any message.
         features.add(new GenerationLog(context, services.replication(), state.machine()));
@@ -43,9 +42,9 @@ final class Features {
                 services.replication(),
                 services.leadership(),
                 services.node().cluster().level()));
-        if (context.isFirst()) features.addAll(ClusterFeatures.of(services, deletions));
+        if (context.isFirst()) features.addAll(ControllerAssembly.of(services, groups));
         else features.add(new DeletedStateCleaner(context, state.topics(), state.changes()));
-        features.addAll(ConsumerFeatures.of(services, groups, sends, deletions));
+        features.addAll(ConsumerFeatures.of(services, groups, sends));
         features.add(sends);
         return features;
     }
@@ -58,6 +57,7 @@ final class Features {
                 new TopicCreator.Parts(
                         services.leadership(),
                         state.machine(),
+                        services.node().cluster().level(),
                         state.catalog(),
                         state.topics(),
                         requests.router(),

@@ -84,6 +84,7 @@ public record NodeParts(
                 new NodeRequests(
                         new RequestRouter(
                                 config,
+                                level,
                                 new ShardSelector(config, leads, addresses),
                                 access,
                                 quotas,

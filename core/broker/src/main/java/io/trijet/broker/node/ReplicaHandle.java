@@ -144,18 +144,19 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void finishUpgrade(Consumer<UpgradeOutcome> outcome) {
-        post(() -> ClusterFeatures.clusterUpgrade(services).finish(outcome));
+        post(() -> ControllerAssembly.clusterUpgrade(services).finish(outcome));
     }
 
     public void proposeNodes(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
-        post(() -> ClusterFeatures.clusterMembers(services).propose(next, whenKnown));
+        post(() -> ControllerAssembly.clusterMembers(services).propose(next, whenKnown));
     }
 
     public void judgeNodes(NodeList next, QueryCaller<Optional<String>> rejection) {
         query(
                 "check of a node list",
                 rejection,
-                _ -> rejection.accept(ClusterFeatures.clusterMembers(services).objection(next)));
+                _ -> rejection.accept(
+                        ControllerAssembly.clusterMembers(services).objection(next)));
     }
 
     /// The cluster has these nodes now: see `Replication.become`.

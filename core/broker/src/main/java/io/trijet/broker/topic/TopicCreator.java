@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.topic;
 
-import io.trijet.controller.topic.TopicAdministration;
 import io.trijet.cluster.config.Limit;
-import io.trijet.controller.topic.TopicRules;
+import io.trijet.controller.edit.EditPlanner;
+import io.trijet.controller.topic.TopicAdministration;
 import io.trijet.dispatch.route.RequestRouter;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -11,6 +11,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.leader.ShardLeadership;
@@ -18,7 +19,6 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRequestLimit;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.SharedCatalog;
-import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.HashMap;
@@ -51,6 +51,7 @@ public final class TopicCreator {
     public record Parts(
             ShardLeadership leadership,
             StateMachine machine,
+            FeatureLevel level,
             Supplier<? extends Catalog> catalog,
             BrokerTopics topics,
             RequestRouter router,
@@ -84,18 +85,11 @@ public final class TopicCreator {
 
     /// Where topics are made in the shard's own log: makes this one, or returns why the replicas cannot hold it.
     public Optional<String> makeHere(TopicConfig topic) {
-        var change = change(topic);
+        var records = EditPlanner.autoCreate(context.config(), parts.machine.state(), parts.level, List.of(topic));
         var admission = parts.machine.admission();
-        if (!admission.admits(List.of(change))) return Optional.of(admission.reject());
-        parts.machine.propose(change, AppendListener.NOBODY);
+        if (!admission.admits(records)) return Optional.of(admission.reject());
+        for (var record : records) parts.machine.propose(record, AppendListener.NOBODY);
         return Optional.empty();
-    }
-
-    /// The change that makes it on each broker name that lacks it, with the attributes that it has elsewhere.
-    StateChange.TopicsPut change(TopicConfig topic) {
-        var inheriting = topic.withAttributes(TopicRules.inheritedAttributes(onEach(topic.name())));
-        return new StateChange.TopicsPut(
-                List.of(parts.catalog.get().everywhere(context.config().shards(), inheriting)));
     }
 
     /// Runs `then` once the topic can be used, or ends the exchange. `bytes` is what waits with it.

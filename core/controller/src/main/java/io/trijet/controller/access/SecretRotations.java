@@ -11,6 +11,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.SecretUse;
+import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.SecretUses;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
@@ -104,7 +105,7 @@ public final class SecretRotations implements Feature {
         if (request.user().password().isEmpty()) return Optional.of("password can not be blank");
         boolean isOverlap = request.overlapMillis() > 0 && request.overlapMillis() <= MAX_OVERLAP.toMillis();
         return isOverlap
-                ? UserAdministration.secretFault(request.user())
+                ? request.user().password().flatMap(UserRules::secretFault)
                 : Optional.of("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays() + " days, was "
                         + request.overlapMillis() + " ms");
     }

@@ -60,12 +60,8 @@ public final class CatalogDeletions implements Feature {
                 .toList();
     }
 
-    /// The changes that end the topic there.
-    public List<StateChange> ofTopic(String name, BrokerScope scope) {
-        return ofTopic(machine.state().catalog(), names.get(), name, scope);
-    }
-
-    static List<StateChange> ofTopic(Catalog catalog, List<String> brokers, String name, BrokerScope scope) {
+    /// Returns the records that delete the topic on the broker names of `scope`.
+    public static List<StateChange> ofTopic(Catalog catalog, List<String> brokers, String name, BrokerScope scope) {
         return changes(
                 brokers,
                 catalog.topicOnEach(brokers, name),
@@ -74,14 +70,14 @@ public final class CatalogDeletions implements Feature {
                 topic -> new StateChange.TopicsPut(List.of(topic)));
     }
 
-    /// The changes that end the subscription group there.
-    public List<StateChange> ofGroup(String name, boolean cleanOffsets, BrokerScope scope) {
-        var brokers = names.get();
+    /// Returns the records that delete the consumer group on the broker names of `scope`.
+    public static List<StateChange> ofGroup(
+            Catalog catalog, List<String> brokers, StateChange.GroupDeleted deletion, BrokerScope scope) {
         return changes(
                 brokers,
-                machine.state().catalog().groupOnEach(brokers, name),
+                catalog.groupOnEach(brokers, deletion.group()),
                 scope,
-                new StateChange.GroupDeleted(name, cleanOffsets),
+                deletion,
                 group -> new StateChange.GroupsPut(List.of(group)));
     }
 

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.controller.group;
 
-import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.NodeConfig;
-import io.trijet.protocol.Permission;
+import io.trijet.controller.edit.EditPlanner;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.BrokerScope;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
-import io.trijet.shard.topic.BrokerTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,14 +29,14 @@ public final class SubscriptionGroups {
 
     private final NodeConfig config;
     private final Supplier<? extends Catalog> catalog;
-    private final BrokerTopics topics;
+    private final FeatureLevel level;
     private final StateMachine machine;
 
     public SubscriptionGroups(
-            NodeConfig config, Supplier<? extends Catalog> catalog, BrokerTopics topics, StateMachine machine) {
+            NodeConfig config, Supplier<? extends Catalog> catalog, FeatureLevel level, StateMachine machine) {
         this.config = config;
         this.catalog = catalog;
-        this.topics = topics;
+        this.level = level;
         this.machine = machine;
     }
 
@@ -105,12 +103,15 @@ public final class SubscriptionGroups {
     /// only `orderly` counts.
     public void createMissing(List<GroupConfig> wanted, Runnable whenDone) {
         var missing = missing(wanted);
-        if (missing.isEmpty() || memoryFault(missing).isPresent()) {
+        var records = missing.isEmpty()
+                ? List.<StateChange>of()
+                : EditPlanner.autoCreate(config, machine.state(), level, missing);
+        if (records.isEmpty() || memoryFault(records).isPresent()) {
             whenDone.run();
             return;
         }
-        putRetryTopics(missing);
-        boolean proposed = machine.propose(new StateChange.GroupsPut(missing), _ -> whenDone.run());
+        for (var record : records.subList(0, records.size() - 1)) machine.propose(record, AppendListener.NOBODY);
+        boolean proposed = machine.propose(records.getLast(), _ -> whenDone.run());
         if (proposed)
             LOG.info(
                     "node={} consumer groups created: {}",
@@ -125,8 +126,7 @@ public final class SubscriptionGroups {
         for (var group : wanted) {
             var name = group.name();
             boolean isEverywhere = onEach(name).size() == config.shards().size() && hasRetryTopic(name);
-            if (!isEverywhere)
-                missing.add(catalog.get().everywhere(config.shards(), NewGroupRule.settings(name, isOrdered(group))));
+            if (!isEverywhere) missing.add(NewGroupRule.settings(name, isOrdered(group)));
         }
         return missing.isEmpty() || NewGroupRule.mayCreate(config, catalog.get(), missing.size()) ? missing : List.of();
     }
@@ -139,38 +139,10 @@ public final class SubscriptionGroups {
         return wanted.orderly() && machine.state().offsetsOf(name).isEmpty();
     }
 
-    /// Gives each group its retry topic, if this node leads and the topic is not there. To be done before the
-    /// group is put: a group that exists has its retry topic, also if the node dies between the two records.
-    void putRetryTopics(List<GroupConfig> configs) {
-        var missing = missingRetryTopics(configs);
-        if (!missing.isEmpty()) machine.propose(new StateChange.TopicsPut(missing), AppendListener.NOBODY);
-    }
-
-    /// Why the replicas cannot hold these groups and their retry topics; empty if they can.
-    Optional<String> memoryFault(List<GroupConfig> configs) {
+    /// Returns why the replicas cannot hold these records, and counts the rejection; empty if they can.
+    private Optional<String> memoryFault(List<StateChange> records) {
         var admission = machine.admission();
-        var changes = List.<StateChange>of(
-                new StateChange.TopicsPut(missingRetryTopics(configs)), new StateChange.GroupsPut(configs));
-        return admission.admits(changes) ? Optional.empty() : Optional.of(admission.reject());
-    }
-
-    private List<TopicConfig> missingRetryTopics(List<GroupConfig> configs) {
-        var missing = new ArrayList<TopicConfig>();
-        for (var group : configs) {
-            if (!hasRetryTopic(group.name())) missing.add(catalog.get().everywhere(config.shards(), retryTopic(group)));
-        }
-        return missing;
-    }
-
-    /// Whether the groups' retry topics that are missing may be made.
-    boolean hasRoomForRetryTopics(List<GroupConfig> configs) {
-        long missing = configs.stream()
-                .map(GroupConfig::name)
-                .distinct()
-                .filter(name -> !hasRetryTopic(name))
-                .count();
-        return missing == 0
-                || topics.createdCount() + missing <= config.limits().count(Limit.MAX_TOPICS);
+        return admission.admits(records) ? Optional.empty() : Optional.of(admission.reject());
     }
 
     private boolean hasRetryTopic(String group) {
@@ -178,9 +150,5 @@ public final class SubscriptionGroups {
                         .topicOnEach(config.shards(), Names.retryTopic(group))
                         .size()
                 == config.shards().size();
-    }
-
-    private static TopicConfig retryTopic(GroupConfig group) {
-        return TopicConfig.of(Names.retryTopic(group.name()), Math.max(1, group.retryQueues()), Permission.READ_WRITE);
     }
 }

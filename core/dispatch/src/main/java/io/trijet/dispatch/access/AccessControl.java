@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.dispatch.access;
 
-import io.trijet.shard.message.MessageAccess;
 import io.trijet.cluster.BrokerMetric;
 import io.trijet.cluster.config.AccessMode;
 import io.trijet.cluster.config.AccessSettings;
@@ -28,6 +27,7 @@ import io.trijet.protocol.access.RequiredAccess.ToResource;
 import io.trijet.protocol.access.Resource;
 import io.trijet.protocol.access.RoleName;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.message.MessageAccess;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Principal;
 import io.trijet.shard.request.RequestFrames;
@@ -259,6 +259,7 @@ public final class AccessControl implements MessageAccess {
                     RequestCode.AUTH_UPDATE_ACL,
                     RequestCode.AUTH_DELETE_ACL,
                     RequestCode.CHANGE_SETTINGS,
+                    RequestCode.APPLY_GUARDED_EDITS,
                     RequestCode.UPDATE_BROKER_CONFIG -> users.hasSuperUser();
             default -> false;
         };

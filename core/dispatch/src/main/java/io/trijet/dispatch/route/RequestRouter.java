@@ -10,6 +10,7 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.protocol.Command.Scope;
 import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.EditRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
@@ -20,6 +21,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.Result;
 import io.trijet.protocol.name.Language;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
@@ -40,6 +42,7 @@ public final class RequestRouter {
 
     private final ShardSelector addressing;
     private final NodeConfig config;
+    private final FeatureLevel level;
     private final AccessControl access;
     private final RequestFrames frames;
     private final Quotas quotas;
@@ -52,6 +55,7 @@ public final class RequestRouter {
     /// `lane` is the first shard's.
     public RequestRouter(
             NodeConfig config,
+            FeatureLevel level,
             ShardSelector addressing,
             AccessControl access,
             Quotas quotas,
@@ -60,6 +64,7 @@ public final class RequestRouter {
             Lane lane) {
         this.addressing = addressing;
         this.config = config;
+        this.level = level;
         this.access = access;
         this.quotas = quotas;
         this.moves = moves;
@@ -102,6 +107,13 @@ public final class RequestRouter {
         ask(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
     }
 
+    /// Returns a rejection for edits while the leader may run a version that does not know them.
+    private Optional<Response> levelFault(ArrivedRequest request) {
+        if (!(request.content() instanceof EditRequest)) return Optional.empty();
+        return level.rejection(FeatureLevel.ACCOUNTS, "edits")
+                .map(why -> Response.reject(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why));
+    }
+
     private void admit(Frame frame, Connection connection, int address) {
         if (moves.sendsAway(frame, connection, address)) return;
         access.admit(frame, connection)
@@ -125,7 +137,7 @@ public final class RequestRouter {
                     quotas.heartbeat(heartbeat.clientId(), request.connection());
                     moves.heard(heartbeat, request.connection());
                 }
-                ask(ShardSelector.FIRST, request);
+                levelFault(request).ifPresentOrElse(request::answer, () -> ask(ShardSelector.FIRST, request));
             }
             case CATALOG, CATALOG_AND_BROKER -> askCatalog(request, address);
             case MEMBERS ->

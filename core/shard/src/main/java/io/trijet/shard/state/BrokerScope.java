@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
+import io.trijet.protocol.edit.BrokerSelection;
 import io.trijet.shard.request.Exchange;
 import java.util.List;
 
@@ -27,5 +28,17 @@ public record BrokerScope(List<String> names, boolean isAll) {
     /// Returns whether the broker name is in scope.
     public boolean contains(String broker) {
         return names.contains(broker);
+    }
+
+    /// Returns the shards on which an edit deletes: the named ones, or else all, because a shard without the config may
+    /// still have offsets.
+    public static BrokerScope ofDeletion(BrokerSelection selection, List<String> brokers) {
+        return selection instanceof BrokerSelection.Named(var names)
+                ? new BrokerScope(names, names.containsAll(brokers))
+                : new BrokerScope(brokers, true);
+    }
+
+    public BrokerSelection selection() {
+        return isAll ? BrokerSelection.ALL : new BrokerSelection.Named(names);
     }
 }

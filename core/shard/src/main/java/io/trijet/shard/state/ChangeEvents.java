@@ -3,7 +3,6 @@ package io.trijet.shard.state;
 
 import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.cluster.activity.NodeEvents.Kind;
-import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.shard.request.ArrivedRequest;
@@ -23,14 +22,7 @@ public record ChangeEvents(NodeEvents events) {
         if (request.remote().port() == 0) return;
         var user = request.user();
         var who = (user == null ? "a client" : user) + " at " + request.remote().host();
-        // A deletion on some broker names is stored as a change of the others.
-        switch (request.content()) {
-            case CatalogRequest.DeleteGroup deletion ->
-                note(new StateChange.GroupDeleted(deletion.group(), deletion.cleanOffsets()), who);
-            case CatalogRequest.DeleteTopic deletion ->
-                note(new StateChange.TopicsDeleted(List.of(deletion.topic())), who);
-            case Object _ -> changes.forEach(change -> note(change, who));
-        }
+        for (var change : changes) note(change, who);
     }
 
     private void note(StateChange change, String who) {

@@ -9,6 +9,7 @@ import io.trijet.shard.append.Appender;
 import io.trijet.shard.append.PendingAppends;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,14 +48,30 @@ public final class StateProposals {
 
     /// Proposes several changes in order, either all or none, and responds when the last one's outcome is known.
     public void make(List<StateChange> changes, Exchange exchange, Response whenSafe) {
+        if (admit(changes, exchange)) free(changes, exchange, whenSafe);
+    }
+
+    /// Returns whether every replica has memory for the changes, and rejects the request if not.
+    public boolean admit(List<StateChange> changes, Exchange exchange) {
         var admission = machine.admission();
-        if (!appender.isOpen() || admission.admits(changes)) free(changes, exchange, whenSafe);
-        else exchange.reject(ResponseCode.SYSTEM_BUSY, admission.reject());
+        if (!appender.isOpen() || admission.admits(changes)) return true;
+        exchange.reject(ResponseCode.SYSTEM_BUSY, admission.reject());
+        return false;
     }
 
     /// Like `make`, but without the memory check, so that deletions and resets still work when the budget is
     /// exhausted.
     public void free(List<StateChange> changes, Exchange exchange, Response whenSafe) {
+        commit(changes, changes, exchange, () -> exchange.answer(whenSafe));
+    }
+
+    /// Proposes all changes or none, and runs `whenSafe` once they are committed; otherwise responds with an error. The
+    /// history shows `shown`. Without changes, waits until the catalog is committed and the leadership confirmed.
+    public void commit(List<StateChange> changes, List<StateChange> shown, Exchange exchange, Runnable whenSafe) {
+        if (changes.isEmpty()) {
+            confirmCatalog(exchange, appender.untilServed(outcome -> report(outcome, exchange, whenSafe)));
+            return;
+        }
         if (!waiting.hasRoom(0)) {
             exchange.answer(OVERLOADED);
             return;
@@ -64,15 +81,44 @@ public final class StateProposals {
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault)) return;
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
         boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
-            if (outcome != AppendOutcome.UNKNOWN) events.made(changes, exchange.request());
+            if (outcome != AppendOutcome.UNKNOWN) events.made(shown, exchange.request());
             report(outcome, exchange, whenSafe);
         }));
         if (!proposed) exchange.answer(leadership.notLeader());
     }
 
-    private static void report(AppendOutcome outcome, Exchange exchange, Response whenSafe) {
+    /// Runs `respond` once the current catalog is committed and the leadership confirmed. In modes without elections,
+    /// also runs it if the catalog is stored on this node only.
+    public void confirmRead(Exchange exchange, Runnable respond) {
+        confirmCatalog(exchange, outcome -> exchange.endStored(outcome, "this node is no longer the leader", respond));
+    }
+
+    private void confirmCatalog(Exchange exchange, AppendListener listener) {
+        if (!appender.isOpen()) {
+            exchange.answer(leadership.notLeader());
+        } else if (!waiting.hasRoom(0)) {
+            exchange.answer(OVERLOADED);
+        } else {
+            var both = afterTwoOutcomes(listener);
+            if (machine.safeState().catalog().hasVersionsOf(machine.state().catalog()))
+                both.reported(AppendOutcome.SAFE);
+            else appender.whenSafe(both);
+            leadership.whenCertain(() -> both.reported(AppendOutcome.SAFE), () -> both.reported(AppendOutcome.UNKNOWN));
+        }
+    }
+
+    /// Returns a listener that takes two outcomes, and then reports `SAFE` only if both were.
+    private static AppendListener afterTwoOutcomes(AppendListener listener) {
+        var outcomes = new ArrayList<AppendOutcome>(2);
+        return outcome -> {
+            outcomes.add(outcome);
+            if (outcomes.size() == 2) listener.reported(outcome == AppendOutcome.SAFE ? outcomes.getFirst() : outcome);
+        };
+    }
+
+    private static void report(AppendOutcome outcome, Exchange exchange, Runnable whenSafe) {
         switch (outcome) {
-            case SAFE -> exchange.answer(whenSafe);
+            case SAFE -> exchange.guard(whenSafe);
             case NO_REPLICA ->
                 exchange.reject(
                         ResponseCode.SLAVE_NOT_AVAILABLE,

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.controller.topic;
+package io.trijet.controller.edit;
 
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,15 +31,8 @@ public final class TopicRules {
         return Optional.of("a topic must have 1 to " + maxQueues + " queues to " + what + ", was " + count);
     }
 
-    /// The attributes that a topic brings to another broker name: those on the first one that has it.
-    public static SortedMap<String, String> inheritedAttributes(SortedMap<String, TopicConfig> onEach) {
-        return onEach.isEmpty()
-                ? Collections.emptySortedMap()
-                : onEach.firstEntry().getValue().attributes();
-    }
-
     /// A change of attributes written `+name=value,-name`, by names with their signs; empty if it is not written so.
-    static Optional<SortedMap<String, String>> change(String text) {
+    public static Optional<SortedMap<String, String>> change(String text) {
         var change = new TreeMap<String, String>();
         for (var written : text.split(",", -1)) {
             var part = written.strip();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.controller.topic;
+package io.trijet.controller.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -8,7 +8,10 @@ import io.trijet.controller.access.SecretRotations;
 import io.trijet.controller.access.SuperUserRecovery;
 import io.trijet.controller.access.UserAdministration;
 import io.trijet.controller.catalog.CatalogDeletions;
+import io.trijet.controller.edit.EditHandler;
 import io.trijet.controller.foreign.ForeignRegistration;
+import io.trijet.controller.group.GroupAdministration;
+import io.trijet.controller.group.SubscriptionGroups;
 import io.trijet.controller.log.ClusterLog;
 import io.trijet.controller.member.ClusterMembers;
 import io.trijet.controller.member.DiskBalance;
@@ -33,11 +36,12 @@ import io.trijet.shard.topic.ClusterTopics;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Creates the cluster-wide features, which belong to the first shard: topics, routes, users, upgrades.
-final class ClusterFeatures {
-    private ClusterFeatures() {}
+/// Assembles the controller: the features of the first shard that manage the whole cluster, such as its topics, groups,
+/// users, settings, members and routes.
+final class ControllerAssembly {
+    private ControllerAssembly() {}
 
-    static List<Feature> of(ShardServices services, CatalogDeletions deletions) {
+    static List<Feature> of(ShardServices services, SubscriptionGroups groups) {
         var context = services.context();
         var config = context.config();
         var state = services.state();
@@ -51,6 +55,7 @@ final class ClusterFeatures {
         var nodes = cluster.nodes();
         var access = config.settings().access();
         var members = clusterMembers(services);
+        var edits = new EditHandler(context, log(services), state.changes());
         BooleanSupplier leadsSettledNodes =
                 () -> leadership.isHere() && nodes.isFulfilled(config.nodes().list());
         return List.of(
@@ -65,21 +70,19 @@ final class ClusterFeatures {
                 new ShardGrowth(context, members, routes.foreign()::names, leadsSettledNodes),
                 new NewShards(context, members, node.detector(), routes.leaders(), machine, leadership::isHere),
                 new ReadIndex(context, cluster.catalog(), level, router),
-                deletions,
-                new TopicAdministration(context, machine, state.topics(), state.changes(), deletions, level),
+                new CatalogDeletions(machine, config::shards),
+                edits,
+                new TopicAdministration(context, machine, state.topics(), edits),
+                new GroupAdministration(context, machine, edits, groups),
                 nameServer(services),
                 new ForeignRegistration(context, machine, routes.foreign()),
-                new UserAdministration(access, cluster.access(), level, state.catalog(), state.changes()),
+                new UserAdministration(access, cluster.access(), state.catalog(), edits),
                 new SecretRotations(
                         context,
                         new SecretRotations.Parts(
                                 leadership, machine, state.changes(), cluster.access(), level, router)),
-                new AclAdministration(
-                        level,
-                        state.catalog(),
-                        state.changes(),
-                        config.settings().protocol()),
-                new SettingsAdministration(config, machine, state.changes(), level),
+                new AclAdministration(state.catalog(), edits, config.settings().protocol()),
+                new SettingsAdministration(config, machine, edits, level),
                 new RetentionExchange(context, log(services), node.detector(), cluster.retention()),
                 new MemoryExchange(context, log(services), routes.leads(), cluster.memory()),
                 new FirstUser(access, level, machine, services.writing().appender(), cluster.catalog()),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.controller.settings;
+package io.trijet.controller.edit;
 
 import io.trijet.cluster.config.Limit;
 import io.trijet.cluster.config.LiveSettings;
@@ -10,11 +10,16 @@ import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.state.SettingsTable;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,13 +28,15 @@ import java.util.stream.Collectors;
 ///
 /// The settings of the cluster and its nodes are those of the configuration file, and are validated the same way.
 /// Users, clients, topics and consumer groups have quotas.
-final class SettingRules {
+public final class SettingRules {
     private static final int MAX_KEY_CHARS = 128;
     private static final int MAX_VALUE_CHARS = 4096;
 
     private final NodeConfig config;
+    private final FeatureLevel level;
 
-    SettingRules(NodeConfig config) {
+    public SettingRules(NodeConfig config, FeatureLevel level) {
+        this.level = level;
         this.config = config;
     }
 
@@ -37,11 +44,12 @@ final class SettingRules {
     SettingsChange checked(SettingsTable table, SettingScope scope, SettingsChange given) {
         var change = new SettingsChange(kept(scope, given.set()), removed(table, scope, given));
         checkTogether(table, Map.of(scope, after(table, scope, change)));
+        checkLevel(scope, change.set().keySet());
         return change;
     }
 
     /// The settings as they would be kept if all of them were set together, beside those that there are.
-    ScopedSettings checked(SettingsTable table, ScopedSettings wanted) {
+    public ScopedSettings checked(SettingsTable table, ScopedSettings wanted) {
         var kept = new TreeMap<String, SortedMap<String, String>>();
         var after = new LinkedHashMap<SettingScope, SortedMap<String, String>>();
         wanted.scopes().forEach((text, values) -> {
@@ -49,6 +57,7 @@ final class SettingRules {
                     .orElseThrow(() -> new IllegalArgumentException(
                             "'" + text + "' is not a valid scope: expected " + SettingScope.FORMS));
             var change = new SettingsChange(kept(scope, values), List.of());
+            checkLevel(scope, change.set().keySet());
             kept.put(text, change.set());
             after.put(scope, after(table, scope, change));
         });
@@ -124,6 +133,28 @@ final class SettingRules {
             if (after.containsKey(SettingScope.CLUSTER) || after.containsKey(node))
                 config.live().check(new LiveSettings.Changes(cluster, after.getOrDefault(node, table.of(node))));
         }
+    }
+
+    /// Returns why the cluster has no dynamic settings yet; empty if it has.
+    public static Optional<String> levelFault(FeatureLevel level) {
+        return level.rejection(FeatureLevel.SETTINGS, "dynamic settings");
+    }
+
+    /// A node of an earlier version would use none of the settings if one of them had a key that it does not know, and
+    /// would not enforce the quota of a group.
+    private void checkLevel(SettingScope scope, Set<String> keys) {
+        if (!Collections.disjoint(keys, SiteSettings.LIVE_KEYS))
+            require(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS);
+        for (var limit : List.of(Limit.MAX_DELAYED_BYTES, Limit.VALIDATE_OFFSETS_FOR))
+            if (keys.contains(limit.key())) require(FeatureLevel.ACCOUNTS, "changes of " + limit.key());
+        if (scope.kind() == SettingScope.Kind.GROUP && !keys.isEmpty())
+            require(FeatureLevel.GROUP_QUOTAS, "consumer group quotas");
+    }
+
+    private void require(int needed, String what) {
+        level.rejection(needed, what).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        });
     }
 
     private static void checkForm(String key, String value) {

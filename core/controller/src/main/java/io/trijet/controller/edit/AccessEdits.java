@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.edit;
+
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.PolicyEntry;
+import io.trijet.protocol.access.RoleName;
+import io.trijet.protocol.access.UserRules;
+import io.trijet.protocol.body.AclInfo;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditRejection;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.state.AccessTable;
+import io.trijet.shard.state.RolesOfUser;
+import io.trijet.shard.state.StateChange;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Plans the edits of users, roles and policies in their order, with at most one record each.
+record AccessEdits(EditContext context, PlanDraft draft) {
+    Optional<EditRejection> plan(List<Edit.OfAccess> edits) {
+        var before = table();
+        var rejection = Rejections.first(edits, this::planOne);
+        if (rejection.isEmpty()) for (var edit : edits) draft.describe(difference(edit, before, table()));
+        return rejection;
+    }
+
+    private Optional<EditRejection> planOne(Edit.OfAccess edit) {
+        var users = new UserEdits(context, draft);
+        return switch (edit) {
+            case Edit.CreateUser(var user) -> users.create(user);
+            case Edit.AlterUser(var user) -> users.alter(user);
+            case Edit.DeleteUser(var name) -> users.delete(name);
+            case Edit.SetRoles(var name, var roles) -> setRoles(name, roles);
+            case Edit.PutAcl(var entries) ->
+                subjectFault(entries.user())
+                        .or(() -> put(table().acl(entries.user()).with(entries)));
+            case Edit.DeleteAcl(var name, var pattern, var ofDefaults) ->
+                put(pattern.map(each -> table().acl(name).without(each, ofDefaults))
+                        .orElseGet(() -> Acl.none(name)));
+        };
+    }
+
+    private AccessTable table() {
+        return draft.catalog().access();
+    }
+
+    /// Checks that the subject may have policies. A user must exist; a role is created by its first policy.
+    private Optional<EditRejection> subjectFault(String name) {
+        if (RoleName.isRole(name)) return levelFault().or(() -> roleFault(name).map(Rejections::invalid));
+        if (table().user(name) != null) return Optional.empty();
+        return Optional.of(new EditRejection.NotFound(
+                ResponseCode.NO_PERMISSION, "The subject of " + AclInfo.subjectOf(name) + " is not exist."));
+    }
+
+    private Optional<EditRejection> levelFault() {
+        return context.level().rejection(FeatureLevel.ROLES, "user roles").map(Rejections::unsupported);
+    }
+
+    private Optional<String> roleFault(String name) {
+        boolean isFull = table().acl(name).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
+        return isFull
+                ? Optional.of("the maximum of " + UserRules.MAX_ROLES + " roles is reached")
+                : UserRules.nameFault(RoleName.of(name));
+    }
+
+    private Optional<EditRejection> put(Acl after) {
+        int count = after.custom().size() + after.defaults().size();
+        if (count > UserRules.MAX_POLICY_ENTRIES)
+            return Optional.of(Rejections.invalid(AclInfo.subjectOf(after.user()) + " would have " + count
+                    + " policy entries; the maximum is " + UserRules.MAX_POLICY_ENTRIES + ": use prefixes"));
+        if (!after.equals(table().acl(after.user()))) draft.append(new StateChange.AclPut(after));
+        return Optional.empty();
+    }
+
+    private Optional<EditRejection> setRoles(String name, List<String> roles) {
+        var rejection = levelFault()
+                .or(() -> table().user(name) == null
+                        ? Optional.of(UserEdits.NO_USER)
+                        : rolesFault(roles, table()).map(Rejections::invalid));
+        if (rejection.isEmpty() && !table().roles(name).equals(roles))
+            draft.append(new StateChange.RolesGiven(new RolesOfUser(name, roles)));
+        return rejection;
+    }
+
+    private static Optional<String> rolesFault(List<String> roles, AccessTable table) {
+        if (roles.size() > UserRules.MAX_ROLES_OF_USER)
+            return Optional.of("a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles");
+        var known = table.allRoles();
+        return roles.stream()
+                .filter(role -> !known.contains(role))
+                .findFirst()
+                .map(role -> "role " + role + " does not exist; existing roles: " + known
+                        + ". A role is created with its first policy");
+    }
+
+    private static Difference difference(Edit.OfAccess edit, AccessTable before, AccessTable after) {
+        var values = values(after, edit.name());
+        var was = before.user(edit.name());
+        var now = after.user(edit.name());
+        if (was != null && now != null && !was.sealedSecret().equals(now.sealedSecret())) values.put("secret", "new");
+        return new Difference.OfValues(edit.resource(), values(before, edit.name()), values);
+    }
+
+    /// Returns the flags, roles and policies of a user or role, without the secret.
+    private static SortedMap<String, String> values(AccessTable table, String name) {
+        var values = new TreeMap<String, String>();
+        var user = table.user(name);
+        if (user != null) {
+            values.put("super", Boolean.toString(user.isSuper()));
+            values.put("enabled", Boolean.toString(user.isEnabled()));
+            values.put("roles", String.join(",", table.roles(name)));
+        }
+        for (var entry : table.acl(name).custom()) values.put("policy " + entry.resource(), text(entry));
+        for (var entry : table.acl(name).defaults()) values.put("default policy " + entry.resource(), text(entry));
+        return values;
+    }
+
+    private static String text(PolicyEntry entry) {
+        return entry.decision() + " " + entry.actions() + (entry.sources().isEmpty() ? "" : " from " + entry.sources());
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.edit;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.state.BrokerState;
+import java.util.List;
+
+/// Everything besides the edits on which a plan depends. `state` is the first shard's.
+record EditContext(NodeConfig config, BrokerState state, FeatureLevel level, Purpose purpose) {
+    /// Why edits are planned.
+    enum Purpose {
+        APPLY,
+        /// Never compares secrets, so that a preview cannot be used to guess one.
+        PREVIEW,
+        /// A send or a heartbeat creates a topic or group. Its own rules have checked the names and limits.
+        AUTO_CREATE
+    }
+
+    /// Returns the broker names to which edits apply. Operators cannot address one that is still being added.
+    List<String> brokers() {
+        return isValidated() ? config.added().openAfter(state.nodes(config.clusterId())) : config.shards();
+    }
+
+    boolean isValidated() {
+        return purpose != Purpose.AUTO_CREATE;
+    }
+}

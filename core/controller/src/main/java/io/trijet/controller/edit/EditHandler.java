@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.edit;
+
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.controller.log.ClusterLog;
+import io.trijet.protocol.EditRequest;
+import io.trijet.protocol.EditResponses;
+import io.trijet.protocol.Previews;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditResult;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.feature.Feature;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.state.StateProposals;
+import java.util.List;
+
+/// Previews and applies edits (4080 to 4083), and applies those into which RocketMQ's requests are translated.
+///
+/// Owned by the first shard's lane. Edits are planned and proposed in one step, against the state at the end of the
+/// log,
+/// so no other change can come between. That state may be uncommitted, so a response without a record waits until it
+/// is committed and the leadership is confirmed.
+public final class EditHandler implements Feature {
+    /// Keeps a response within the number of JSON values that its reader accepts.
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+
+    private final NodeConfig config;
+    private final ClusterLog log;
+    private final StateProposals proposals;
+    private final ShardCleanup cleanup;
+
+    public EditHandler(ShardContext context, ClusterLog log, StateProposals proposals) {
+        this.log = log;
+        this.proposals = proposals;
+        config = context.config();
+        cleanup = new ShardCleanup(context, log.router());
+    }
+
+    @Override
+    public void install(RequestHandlers handlers) {
+        handlers.on(EditRequest.PreviewEdits.class, this::preview);
+        handlers.on(EditRequest.ApplyEdits.class, this::apply);
+    }
+
+    /// Applies edits unconditionally, and responds as RocketMQ does. `RequestRouter` passes a deletion on to the other
+    /// shards.
+    public void applyTranslated(List<Edit> edits, Exchange exchange) {
+        switch (EditPlanner.plan(context(EditContext.Purpose.APPLY), edits, ExpectedState.ANY)) {
+            case EditPlan.Rejected(var rejection) -> exchange.answer(EditResponses.write(rejection));
+            case EditPlan.Accepted plan -> propose(edits, plan, exchange, () -> exchange.answer(Response.ok()));
+        }
+    }
+
+    private void preview(EditRequest.PreviewEdits request, Exchange exchange) {
+        var context = context(EditContext.Purpose.PREVIEW);
+        proposals.confirmRead(
+                exchange,
+                () -> exchange.answer(encode(
+                        switch (EditPlanner.plan(context, request.edits(), ExpectedState.ANY)) {
+                            case EditPlan.Rejected(var rejection) -> rejection;
+                            case EditPlan.Accepted plan -> Previews.of(context.brokers(), plan.differences());
+                        })));
+    }
+
+    private void apply(EditRequest.ApplyEdits request, Exchange exchange) {
+        var context = context(EditContext.Purpose.APPLY);
+        switch (EditPlanner.plan(context, request.edits(), request.expected())) {
+            case EditPlan.Rejected(var rejection) ->
+                proposals.confirmRead(exchange, () -> exchange.answer(encode(rejection)));
+            case EditPlan.Accepted plan -> {
+                var brokers = context.brokers();
+                var readable = plan.differences().stream().filter(each -> !(each instanceof Difference.OfValues));
+                var response = encode(new EditResult.Applied(brokers, readable.toList()));
+                if (response.code() != ResponseCode.SUCCESS) exchange.answer(response);
+                else
+                    propose(
+                            request.edits(),
+                            plan,
+                            exchange,
+                            () -> cleanup.run(request.edits(), brokers, exchange, response));
+            }
+        }
+    }
+
+    /// Proposes the plan's records. Deletions are accepted even if the memory budget is used up.
+    private void propose(List<Edit> edits, EditPlan.Accepted plan, Exchange exchange, Runnable whenSafe) {
+        boolean onlyDeletes = edits.stream().allMatch(edit -> edit instanceof Edit.Delete<?>);
+        if (onlyDeletes || proposals.admit(plan.records(), exchange))
+            proposals.commit(plan.records(), plan.events(), exchange, whenSafe);
+    }
+
+    /// Encodes the result, or a rejection if the result is too large.
+    private Response encode(EditResult result) {
+        var response = EditResponses.write(result);
+        long bytes = response.body().byteSize();
+        int max = Math.min(MAX_RESPONSE_BYTES, config.settings().protocol().frameBytes() / 2);
+        if (bytes <= max) return response;
+        return EditResponses.write(Rejections.invalid(
+                "the response needs " + bytes + " bytes; the maximum is " + max + ": split the request"));
+    }
+
+    private EditContext context(EditContext.Purpose purpose) {
+        return new EditContext(config, log.machine().state(), log.level(), purpose);
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.edit;
+
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.Catalog;
+import io.trijet.shard.state.StateChange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The records that one call of `EditPlanner` has planned so far, and the state after them.
+final class PlanDraft {
+    private final List<StateChange> records = new ArrayList<>();
+    private final List<StateChange> events = new ArrayList<>();
+    private final Map<String, Difference> differences = new HashMap<>();
+    private BrokerState state;
+
+    PlanDraft(BrokerState state) {
+        this.state = state;
+    }
+
+    BrokerState state() {
+        return state;
+    }
+
+    Catalog catalog() {
+        return state.catalog();
+    }
+
+    void append(StateChange record) {
+        append(List.of(record), record);
+    }
+
+    /// Appends records that the history shows as one `event`.
+    void append(List<StateChange> more, StateChange event) {
+        for (var record : more) state = state.after(record);
+        records.addAll(more);
+        events.add(event);
+    }
+
+    void describe(Difference difference) {
+        differences.put(difference.resource(), difference);
+    }
+
+    EditPlan.Accepted finish(List<Edit> edits) {
+        var ordered =
+                edits.stream().map(Edit::resource).distinct().map(key -> Objects.requireNonNull(differences.get(key)));
+        return new EditPlan.Accepted(List.copyOf(records), List.copyOf(events), ordered.toList());
+    }
+}

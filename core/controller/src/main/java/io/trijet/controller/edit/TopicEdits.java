@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.controller.edit;
+
+import io.trijet.cluster.config.Limit;
+import io.trijet.cluster.config.NodeConfig;
+import io.trijet.controller.catalog.CatalogDeletions;
+import io.trijet.protocol.Attributes;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.EditRejection;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.state.BrokerScope;
+import io.trijet.shard.state.PerBroker;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.topic.BrokerTopics;
+import io.trijet.shard.topic.FifoQueues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/// Plans the edits of topics. One record creates and alters all of them, on all broker names.
+final class TopicEdits implements ConfigMerge.Rules<TopicConfig> {
+    private final EditContext context;
+    private final NodeConfig config;
+    private final PlanDraft draft;
+    private final BrokerTopics topics;
+
+    TopicEdits(EditContext context, PlanDraft draft) {
+        this.context = context;
+        this.draft = draft;
+        config = context.config();
+        topics = BrokerTopics.of(config, config.shards().getFirst(), draft::catalog);
+    }
+
+    Optional<EditRejection> plan(List<Edit.PutTopic> puts, List<Edit.DeleteTopic> deletions) {
+        var merge = new ConfigMerge<>(context, draft.catalog().topicTable(), this);
+        var rejection = Rejections.first(puts, merge::add).or(() -> countFault(merge.createdCount()));
+        if (rejection.isPresent()) return rejection;
+        var changed = new ArrayList<TopicConfig>();
+        for (var topic : merge.merged()) {
+            draft.describe(new Difference.OfTopic(topic.name(), topic.before(), topic.after()));
+            if (topic.isChange()) changed.add(joined(topic.after()));
+        }
+        var put = new StateChange.TopicsPut(changed);
+        if (!changed.isEmpty()) append(List.of(put), put);
+        return Rejections.first(deletions, this::delete);
+    }
+
+    private Optional<EditRejection> countFault(long created) {
+        long count = draft.catalog().topicCount() + created;
+        int max = config.limits().count(Limit.MAX_TOPICS);
+        if (created == 0 || count <= max || !context.isValidated()) return Optional.empty();
+        return Optional.of(Rejections.limitReached("there would be " + count + " topics; max-topics is " + max));
+    }
+
+    /// Returns the config to store. One that all open broker names share also applies to a broker name that is being
+    /// added, unless the topic is a FIFO topic.
+    private TopicConfig joined(SortedMap<String, TopicConfig> each) {
+        var brokers = TopicConfig.isAnyFifo(each.values()) ? config.shards() : context.brokers();
+        return PerBroker.join(brokers, each).orElseThrow();
+    }
+
+    private Optional<EditRejection> delete(Edit.DeleteTopic edit) {
+        var name = edit.name();
+        if (topics.isSystem(name)) return Optional.of(Rejections.invalid("topic " + name + " is a system topic"));
+        var before = draft.catalog().topicOnEach(context.brokers(), name);
+        draft.describe(new Difference.OfTopic(name, before, edit.applyTo(before, context.brokers())));
+        var scope = BrokerScope.ofDeletion(edit.brokers(), context.brokers());
+        append(
+                CatalogDeletions.ofTopic(draft.catalog(), config.shards(), name, scope),
+                new StateChange.TopicsDeleted(List.of(name)));
+        return Optional.empty();
+    }
+
+    private void append(List<StateChange> records, StateChange event) {
+        draft.append(new FifoQueues(config, draft.state()).guarded(records), event);
+    }
+
+    @Override
+    public EditRejection notFound(String name) {
+        return new EditRejection.NotFound(ResponseCode.TOPIC_NOT_EXIST, "topic " + name + " does not exist");
+    }
+
+    @Override
+    public Optional<String> fault(TopicConfig topic, SortedMap<String, String> attributesBefore, Edit.Mode mode) {
+        return TopicRules.fault(
+                        topic,
+                        topics.isSystem(topic.name()),
+                        config.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
+                        config.settings().protocol())
+                .or(() -> Attributes.OF_TOPIC.fault("topic " + topic.name(), attributesBefore, topic.attributes()))
+                .or(() -> retentionFault(topic.attributes()))
+                .or(() -> topic.hasPriorities()
+                        ? context.level().rejection(FeatureLevel.SESSIONS, "topics with priorities")
+                        : Optional.empty());
+    }
+
+    private Optional<String> retentionFault(Map<String, String> attributes) {
+        boolean isOwn = Stream.of(Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE)
+                .map(name -> attributes.getOrDefault(name, Attributes.NOT_RESERVED))
+                .anyMatch(value -> !value.equals(Attributes.NOT_RESERVED));
+        return isOwn
+                ? context.level().rejection(FeatureLevel.RETENTION, "topics with their own retention period")
+                : Optional.empty();
+    }
+}
