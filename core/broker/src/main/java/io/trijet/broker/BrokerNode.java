@@ -86,19 +86,19 @@ public final class BrokerNode implements AutoCloseable {
     private final NodeShutdown shutdown;
     private final long startedWallMillis;
 
-    /// Opens and recovers the logs: takes as long as the disk needs. Throws if they cannot be trusted.
+    /// Opens and recovers the logs, blocking on disk I/O. Throws if the logs cannot be trusted.
     public BrokerNode(NodeConfig config, Environment environment) throws IOException {
         this(config, environment, ReplicationFactory::open);
     }
 
-    /// The same with replication of one's own choice.
+    /// Creates a node that opens each shard's replication with `opener`.
     BrokerNode(NodeConfig configured, Environment outside, ReplicationOpener opener) throws IOException {
         var initialMembers = InitialMembers.read(outside.disk());
         StoredNodes.follow(configured, outside.disk(), initialMembers.keySet());
         var present = DataDirectory.identity(outside.disk())
                 .map(DataDirectory.Identity::shards)
                 .orElse(List.of());
-        // One that no client knows yet is no reason not to start: it is opened afterwards.
+        // A new shard that no client knows yet must not prevent startup, so it is opened later.
         config = configured.grown(shard -> shard.stage() != AddedShard.Stage.COMING || present.contains(shard.name()));
         var directory = new NodeDirectory(config, outside);
         var found = directory.take();
@@ -133,7 +133,7 @@ public final class BrokerNode implements AutoCloseable {
         });
     }
 
-    /// The voters of each shard, as far as they are known here.
+    /// Returns the distinct voting configurations of the shards, as known to this node.
     private List<VotersView> voting() {
         var kept = replicas.all().stream()
                 .filter(shard -> config.nodes().keeps(shard.number(), config.self()))
@@ -146,19 +146,19 @@ public final class BrokerNode implements AutoCloseable {
         return kept.stream().map(ReplicationView::voters).distinct().toList();
     }
 
-    /// Formats an empty data directory and returns its directory id. A node counts in its cluster once every
-    /// initial member's directory id was written to it with `InitialMembers.write`.
+    /// Formats an empty data directory and returns its directory id. The node takes part in its cluster once
+    /// `InitialMembers.write` has stored every initial member's directory id there.
     public static String format(NodeConfig config, Environment environment) throws IOException {
         return format(config, environment, () -> {});
     }
 
-    /// The same with something in it.
+    /// Formats an empty data directory, fills it with `contents`, and returns its directory id.
     public static String format(NodeConfig config, Environment environment, NodeDirectory.Contents contents)
             throws IOException {
         return new NodeDirectory(config, environment).format(contents);
     }
 
-    /// Joins replication and begins to serve.
+    /// Starts replication and request handling.
     public void start() {
         admission.start();
         clock.start();
@@ -168,7 +168,7 @@ public final class BrokerNode implements AutoCloseable {
         replicas.start();
     }
 
-    /// For the shards that the cluster gets from now on.
+    /// Returns the opener of shards that are added to the cluster while this node runs.
     public ShardOpener newShards() {
         return newShards;
     }
@@ -180,12 +180,12 @@ public final class BrokerNode implements AutoCloseable {
         handle(frame, connection, 0);
     }
 
-    /// The same, of a request that came to the client address of the shard with this number.
+    /// Handles a request that arrived at the client address of the shard with the given number.
     public void handle(Frame frame, Connection connection, int shard) {
         if (!shedder.sheds(frame, connection)) router.handle(frame, connection, shard);
     }
 
-    /// For the entrances that live in the core and run on its lanes.
+    /// Returns the node's shared components, for protocol services that run on the core's lanes.
     public NodeParts parts() {
         return parts;
     }
@@ -200,13 +200,15 @@ public final class BrokerNode implements AutoCloseable {
         shutdown.drain(whenDrained);
     }
 
-    /// `listener` is called on a lane with the reason when clients must be shut out (their connections closed, new
-    /// ones refused), immediately if they already are, and with empty when they are to be admitted again.
+    /// Registers a listener for admission changes, which runs on a lane. It receives the reason when client
+    /// connections must be closed and new ones refused (immediately if that is already the case), and empty when
+    /// clients are admitted again.
     public void onAdmission(Consumer<Optional<String>> listener) {
         admission.onChange(listener);
     }
 
-    /// Makes this node lead the shard, as `Replication.promote` does. The outcome comes on the shard's lane.
+    /// Makes this node the shard's leader, as `Replication.promote` does. The outcome is delivered on the shard's
+    /// lane.
     public void promote(String shardName, boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         replicas.named(shardName).promote(acceptDataLoss, outcome);
     }
@@ -223,14 +225,14 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).transfer(to, outcome);
     }
 
-    /// Ends an upgrade: the cluster comes to the newest feature level, if all members know it. The outcome comes on
-    /// the first shard's lane.
+    /// Finishes an upgrade by raising the cluster to the newest feature level, if all members support it. The
+    /// outcome is delivered on the first shard's lane.
     public void finishUpgrade(Consumer<UpgradeOutcome> outcome) {
         replicas.first().finishUpgrade(outcome);
     }
 
-    /// Proposes a change of the cluster's nodes and of the voters of every shard (`raft`). It is done once the list is
-    /// safe; `view` then shows the progress of the shards.
+    /// Proposes a change of the cluster's nodes and of the voters of every shard (`raft`). The call completes once
+    /// the node list is committed; `view` then shows the progress of the shards.
     public void proposeNodes(NodeList next, Consumer<CallOutcome<Applied>> whenKnown) {
         var needed = stillNeeded(next);
         if (needed.isPresent()) {
@@ -243,7 +245,8 @@ public final class BrokerNode implements AutoCloseable {
                         next, outcome -> whenKnown.accept(nodes.hasLeftBy(next) ? CallOutcome.applied() : outcome));
     }
 
-    /// Proposes a list for a caller that retries after any failure. `failure` receives empty once `next` is safe.
+    /// Proposes a node list for a caller that retries after any failure. `failure` receives empty once `next` is
+    /// committed.
     public void changeNodes(NodeList next, Consumer<Optional<String>> failure) {
         proposeNodes(next, outcome -> failure.accept(outcome.failureMessage()));
     }
@@ -260,12 +263,12 @@ public final class BrokerNode implements AutoCloseable {
         return NodeListRule.stillNeeded(nodeList(), next, shards.toList());
     }
 
-    /// What this node goes by: as it was configured, with the broker names that the cluster got since.
+    /// Returns the node's effective configuration, which includes the broker names added to the cluster later.
     public NodeConfig config() {
         return config;
     }
 
-    /// The nodes' latest disk reports.
+    /// Returns the nodes' latest disk reports.
     public DiskReports disks() {
         return cluster.disks();
     }
@@ -274,32 +277,31 @@ public final class BrokerNode implements AutoCloseable {
         return cluster.retention();
     }
 
-    /// The most recently received node list.
+    /// Returns the most recently received node list.
     public NodeList nodeList() {
         return config.nodes().list();
     }
 
-    /// All nodes of the cluster.
+    /// Returns all nodes of the cluster.
     public Set<NodeId> members() {
         return detector.all().keySet();
     }
 
-    /// Who may do what.
     public AccessControl access() {
         return cluster.access();
     }
 
-    /// Who was above which quota since this node was started.
+    /// Returns the totals of quota violations since this node started.
     public List<QuotaViolations.Total> quotaViolations() {
         return parts.requests().quotas().violations().all();
     }
 
-    /// The cluster's topics and groups, as far as they are safe and known here.
+    /// Returns the cluster's committed topics and groups, as known to this node.
     public Catalog catalog() {
         return cluster.catalog().shown();
     }
 
-    /// The last picture that was taken, at most half a second ago.
+    /// Returns the node's last published status, which is at most half a second old.
     public NodeView view() {
         return ShardStatus.join(
                 config,
@@ -313,12 +315,13 @@ public final class BrokerNode implements AutoCloseable {
                         .toList());
     }
 
-    /// The same of one shard; empty while `view` does not have it.
+    /// Returns the last published status of one shard, or empty if the node's view does not include it yet.
     public Optional<NodeView.ShardView> view(String shardName) {
         return visible(shardName).flatMap(ReplicaHandle::picture).map(ShardStatus::shard);
     }
 
-    /// A reader of the shard's current state, for use on its lane; empty while `view` does not have the shard.
+    /// Returns a reader of the shard's current state, for use on its lane, or empty if `view` does not include the
+    /// shard yet.
     public Optional<ReplicaProbe> probe(String shardName) {
         return visible(shardName).flatMap(ReplicaHandle::probe);
     }
@@ -330,12 +333,12 @@ public final class BrokerNode implements AutoCloseable {
         return Optional.of(all.get(number));
     }
 
-    /// The shards for which this node has known no leader for longer than `patience`.
+    /// Returns the shards for which this node has known no leader for longer than `patience`.
     public Set<String> leaderless(Duration patience) {
         return leads.leaderless(config, clock.nanos() - patience.toNanos());
     }
 
-    /// What is wrong with this node that does not keep it from serving, each with what to do. Any thread.
+    /// Returns this node's problems that do not prevent it from serving, each with a remedy. Thread-safe.
     public List<String> warnings() {
         var troubles = Stream.of(
                         clock.trouble(),
@@ -358,31 +361,33 @@ public final class BrokerNode implements AutoCloseable {
         clock.confirm(rejection);
     }
 
-    /// A picture as of now, on the lane of the shard that was seen last.
+    /// Refreshes the status of every shard, and passes the resulting view to the callback on the lane of the shard
+    /// that finishes last.
     public void look(Consumer<NodeView> whenSeen) {
         replicas.forAll(ReplicaHandle::look, () -> whenSeen.accept(view()));
     }
 
-    /// A checksum of the log's bytes `[from, to)`, of which only what is safe counts: replicas that agree on
-    /// the range have the same. Read in small steps between the lane's other work, for as long as the caller
-    /// waits; one range of a shard at a time.
+    /// Computes a checksum of the committed bytes in the log range `[from, to)`, for comparing replicas. The range
+    /// is read in small steps that yield the lane, for as long as the caller waits. A shard processes one range at
+    /// a time.
     public void checksum(String shardName, long from, long to, ChecksumCaller caller) {
         replicas.named(shardName).checksum(from, to, caller);
     }
 
-    /// The messages from `from` on that this node has and, without a leader, does not serve: at most a MiB.
+    /// Reads up to 1 MiB of the messages that this node stores but cannot serve without a leader, starting at
+    /// `from`.
     public void unserved(String shardName, long from, QueryCaller<UnservedMessages> whenRead) {
         replicas.named(shardName).unserved(from, whenRead);
     }
 
-    /// The nodes that keep the shard's messages, if this one does not; none if it does.
+    /// Returns the nodes that store the shard's messages, or an empty set if this node is one of them.
     public Set<NodeId> keptElsewhere(String shardName) {
         int number = config.shardNumber(shardName);
         if (number < 0 || config.nodes().keeps(number, config.self())) return Set.of();
         return config.nodes().list().votersOf(number);
     }
 
-    /// Messages of a queue of the shard, as this node has them.
+    /// Reads a page of a queue's messages from the local replica.
     public void queuePage(String shardName, QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {
         replicas.named(shardName).queuePage(wanted, whenRead);
     }
@@ -392,22 +397,23 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).positions(places, whenFound);
     }
 
-    /// Questions of the node's operators to the cluster.
+    /// Returns the client through which this node sends operators' requests to the cluster.
     public OperatorRequests requests() {
         return requests;
     }
 
-    /// What is safe of the shard's log from `from`, a record boundary, on: about a MiB.
+    /// Reads about 1 MiB of the shard's committed log, starting at the record boundary `from`.
     public void backupPiece(String shardName, long from, QueryCaller<BackupPiece> whenRead) {
         replicas.named(shardName).backupPiece(from, whenRead);
     }
 
-    /// What comes next of the messages that the shard keeps besides its log: about a MiB.
+    /// Reads the next chunk, about 1 MiB, of the shard's kept messages.
     public void kept(String shardName, KeptFetchRequest ask, QueryCaller<KeptFetchResponse> whenRead) {
         replicas.named(shardName).kept(ask, whenRead);
     }
 
-    /// The shard's youngest checkpoint; empty before there is one. Replicas take their own, at other positions.
+    /// Reads the shard's latest checkpoint, if it has one. Each replica takes its own checkpoints, at different
+    /// positions.
     public void checkpoint(String shardName, QueryCaller<Optional<Checkpoints.Checkpoint>> whenRead) {
         replicas.named(shardName).checkpoint(whenRead);
     }

@@ -48,9 +48,9 @@ final class NodeShutdown {
         });
     }
 
-    /// Stops acknowledging, fsyncs what was appended, and completes the requests that can be completed, including
-    /// forwarded ones. Open transactions get a second to finish; later requests are turned away. `whenDrained` runs
-    /// on a lane, or synchronously if the node is already drained: this may be called more than once.
+    /// Stops acknowledging, fsyncs the log, and completes the requests that can be completed, including forwarded
+    /// ones. Open transactions get a second to finish; later requests are rejected. May be called more than once.
+    /// `whenDrained` runs on a lane, or synchronously if the node is already drained.
     void drain(Runnable whenDrained) {
         var _ = drained.thenRun(whenDrained);
         if (!isDraining.compareAndSet(false, true)) return;

@@ -29,18 +29,19 @@ import java.util.TreeSet;
 /// Returns this replica's counters and observed activity to the console of any member. Owned by the shard's lane;
 /// read-only.
 public final class ActivityHandler implements Feature {
-    /// What is known of this replica.
+    /// The data sources that belong to this replica.
     public record Replica(
             TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics, RetryWaits waits) {}
 
-    /// What is known of the node as a whole.
+    /// The data sources that all shards of the node share.
     public record Shared(
             NodeEvents events, Backlogs backlogs, QuotaViolations violations, SharedMemberships memberships) {}
 
     private final ShardContext context;
     private final Replica replica;
     private final Shared node;
-    /// Not the node's: a replica may be opened anew.
+    /// The time at which this replica was opened. It differs from the node's start time if the replica was
+    /// reopened.
     private final long startedMillis;
 
     public ActivityHandler(ShardContext context, Replica replica, Shared node) {
@@ -126,7 +127,8 @@ public final class ActivityHandler implements Feature {
                 heldMillis > 0 && heldMillis >= standsMillis);
     }
 
-    /// Only in its first attempt: a message that fails again and again also stays the oldest.
+    /// Returns true if a consumer is still processing the message's first attempt. Later attempts do not count,
+    /// because a message that fails repeatedly also remains the oldest.
     private boolean isHeld(String group, QueueKey queue, long queueOffset) {
         var delivery = replica.machine.state().deliveries(group, queue).of(queueOffset);
         return delivery != null && delivery.attempt() == 1 && replica.waits.isInProgress(group, delivery);

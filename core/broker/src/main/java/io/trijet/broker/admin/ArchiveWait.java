@@ -19,7 +19,7 @@ final class ArchiveWait {
     }
 
     /// Retries the operation that hit this exception by running `again` shortly. If the message is unavailable, or
-    /// takes longer than clients wait, the requester gets an error with the reason and `whenOver` runs.
+    /// the fetch exceeds the request's time budget, runs `whenOver` and rejects the request with the reason.
     void hold(ArchivedRecordException archived, Exchange exchange, Runnable again, Runnable whenOver) {
         long waitedNanos = context.clock().nanos() - exchange.request().arrivedNanos();
         boolean isInTime = waitedNanos < context.config().limits().get(Limit.REQUEST_BUDGET);

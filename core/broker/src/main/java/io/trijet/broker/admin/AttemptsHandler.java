@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /// consumer counts when it ends: with an acknowledgement, or with the next delivery.
 public record AttemptsHandler(TrafficStatistics statistics, StateMachine machine, SharedMemberships memberships)
         implements Feature {
-    /// Only the groups with the most failures are examined.
+    /// The maximum number of groups to examine; those with the most failures are chosen.
     private static final int MAX_EXAMINED = 5 * GroupAttempts.MAX_GROUPS;
 
     @Override

@@ -90,7 +90,7 @@ public final class BrokerSettings implements Feature {
         return table;
     }
 
-    /// For `trijet apply`, which checks a whole file before it changes anything.
+    /// Returns the limits with which `trijet apply` validates a whole file before it changes anything.
     private CatalogLimits limits() {
         var settings = context.config().settings();
         var counts = Map.of(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles queries for the entries of a consume queue (321: `queryCq`). Owned by the shard's lane.
 public final class ConsumeQueueQueries implements Feature {
-    /// Maximum number of messages in one answer.
+    /// The maximum number of entries in one response.
     static final int MAX_ENTRIES = 1000;
 
     private final ConsumeQueues queues;

@@ -33,7 +33,7 @@ final class DelayLevelProgress {
         this.times = times;
     }
 
-    /// A row for each level that was used.
+    /// Adds a row to `table` for each delay level that has been used.
     void addTo(Map<String, String> table) {
         var delays = timers.limits().levels().delays();
         for (int queueId = 0; queueId < delays.size(); queueId++) {

@@ -55,7 +55,8 @@ public final class LeaderTransfer implements Feature {
                 }));
     }
 
-    /// Forwards the request if another member is the leader and the feature level allows it.
+    /// Transfers leadership to `to`. Forwards the request if another member is the leader and the feature level
+    /// allows it.
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
         var config = context.config();
         boolean isElsewhere = config.electsLeaders()
@@ -73,7 +74,8 @@ public final class LeaderTransfer implements Feature {
                 context, RequestCode.TRANSFER_LEADER, fields, answer -> outcome.accept(reported(to, answer)));
     }
 
-    /// The old leader may be gone before it responds; the outcome then depends on which member is the leader now.
+    /// Converts the leader's response to an outcome. If the old leader did not respond, the outcome depends on
+    /// which member is the leader now.
     private TransferOutcome reported(NodeId to, Optional<Frame> answer) {
         boolean isDone = answer.isPresent()
                 ? answer.get().code() == ResponseCode.SUCCESS

@@ -20,7 +20,7 @@ import io.trijet.storage.index.TimerKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// Reports how far a consumer group is with one stored message, for traces and for previews of resets. Owned by the
+/// Reports a consumer group's progress with one stored message, for traces and for previews of resets. Owned by the
 /// shard's lane; read-only.
 public record MessageProgressHandler(
         StateMachine machine, ConsumeQueues queues, Timers timers, PendingTransactions transactions, RetryWaits waits)

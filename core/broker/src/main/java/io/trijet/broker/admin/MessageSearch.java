@@ -39,21 +39,21 @@ import java.util.stream.IntStream;
 
 /// Finds messages by key, or by tag (12: `queryMsgByKey`, the Dashboard). Owned by the shard's lane.
 public final class MessageSearch implements Feature {
-    /// Answers stay far below what a client accepts in one frame.
+    /// The maximum size of a response, well below the largest frame that a client accepts.
     public static final int MAX_ANSWER_BYTES = 8 << 20;
     public static final int MAX_HITS = 64;
-    /// A response up to this size is sent whatever the memory budget says.
+    /// The largest response that is sent regardless of the memory budget.
     private static final int SMALL_ANSWER_BYTES = 1 << 20;
-    /// The messages, the body and the frame exist at the same time.
+    /// The number of copies of a response that are in memory at once: the messages, the body and the frame.
     private static final int COPIES = 3;
-    /// Searches by key that look at what is kept besides the log, at a time.
+    /// The maximum number of concurrent key searches that extend into kept messages.
     private static final int MAX_LONG_SEARCHES = 32;
     private static final String BY_TAG = "T";
 
     /// Position of a message that may match.
     private record Place(long record, long position) {}
 
-    /// Indexes of messages by their place in a queue, by key, and by time.
+    /// The indexes that locate messages by queue offset, by key and by time.
     public record Indexes(ConsumeQueues queues, KeyIndex keys, MessageFinder finder, StoreTimes times) {}
 
     private final Indexes indexes;
@@ -86,7 +86,7 @@ public final class MessageSearch implements Feature {
         return Math.clamp(request.maxMessages(), 1, MAX_HITS);
     }
 
-    /// Mostly one step: only topics that are kept longer than the log have more to look at.
+    /// Searches by key. This takes one step, unless the topic is retained longer than the log.
     private void byKey(AdminRequest.QueryMessage request, Exchange exchange) {
         var search = indexes.keys()
                 .search(
@@ -138,8 +138,8 @@ public final class MessageSearch implements Feature {
         answer(request, places, exchange);
     }
 
-    /// Tags are not indexed, since RocketMQ's index would take an entry for each message. So this reads the
-    /// topic's queues, one search at a time.
+    /// Searches by tag by scanning the topic's queues, one search at a time. Tags are not indexed, because an index
+    /// like RocketMQ's would need an entry for each message.
     private void byTag(AdminRequest.QueryMessage request, Exchange exchange) {
         if (isScanning) {
             exchange.reject(ResponseCode.SYSTEM_BUSY, "another search by tag is running on this node: try again");
@@ -173,7 +173,7 @@ public final class MessageSearch implements Feature {
     }
 
     private void answer(AdminRequest.QueryMessage request, List<Place> places, Exchange exchange) {
-        // All are fetched at the same time.
+        // Start all fetches from the archive at once.
         var archived = places.stream()
                 .flatMap(place -> indexes.finder().archived(place.record()).stream())
                 .toList();

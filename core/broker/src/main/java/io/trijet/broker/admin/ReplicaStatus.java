@@ -24,7 +24,7 @@ public final class ReplicaStatus implements Feature {
     private final Replication replication;
     private final ShardLeadership leadership;
     private final ClientAddresses addresses;
-    /// How much each member's log has grown since this node observes it.
+    /// The growth of each member's log, in bytes, since this node started observing it.
     private final Map<NodeId, SampledTotal> grown = new HashMap<>();
     private final Map<NodeId, Long> ends = new HashMap<>();
     private long grownMillis;
@@ -50,7 +50,8 @@ public final class ReplicaStatus implements Feature {
         if (sample(view.self(), view.end())) grownMillis = context.clock().wallMillis();
     }
 
-    /// Adds a sample. True if the log has grown. A log that was cut starts again from there.
+    /// Samples a member's log end, and returns true if the log has grown. After a truncation, growth is measured
+    /// from the new end.
     private boolean sample(NodeId member, long end) {
         var before = ends.put(member, end);
         long more = before == null ? 0 : Math.max(0, end - before);
@@ -85,7 +86,7 @@ public final class ReplicaStatus implements Feature {
         exchange.answer(Response.ok(new HaStatus(leads, self, replicas, leaderEnd, leader).encode()));
     }
 
-    /// The client address of the node's replica of this shard.
+    /// Returns the client address of the node's replica of this shard.
     private String addressOf(NodeId node) {
         return addresses.of(node, context.number()).toString();
     }

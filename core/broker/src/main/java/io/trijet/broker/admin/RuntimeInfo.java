@@ -46,10 +46,11 @@ public final class RuntimeInfo {
             "[4~5s]",
             "[5~10s]",
             "[10s~]");
-    /// Not a RocketMQ key: the current reasons for rejecting requests, in human-readable form.
+    /// The key of the current reasons for rejecting requests, in human-readable form. Specific to Trijet.
     private static final String REJECTIONS = "refusals";
 
-    /// Not a RocketMQ key: RocketMQ exposes this as the lag of a system group.
+    /// The key of the number of undecided transactions. Specific to Trijet: RocketMQ exposes this number as the lag
+    /// of a system group.
     private static final String UNDECIDED = "undecidedTransactions";
 
     private static final int LOOKED_AT_BYTES = 64 << 10;
@@ -117,12 +118,13 @@ public final class RuntimeInfo {
         table.put(
                 "sendThreadPoolQueueHeadWaitTimeMills", Long.toString(sources.appender.longestWaitNanos() / 1_000_000));
         table.put("dispatchMaxBuffer", "0");
-        // That of a broker without such buffers.
+        // RocketMQ reports this value when it uses no transient store buffers.
         table.put("remainTransientStoreBufferNumbs", Integer.toString(Integer.MAX_VALUE));
         table.put("pageCacheLockTimeMills", "0");
     }
 
-    /// Messages that wait for their time are known as soon as they are safe: nothing is behind.
+    /// Adds the timer statistics. The lags are always 0, because delayed messages are indexed as soon as they are
+    /// committed.
     private void timers(Map<String, String> table) {
         table.put("timerReadBehind", "0");
         table.put("timerOffsetBehind", "0");
@@ -148,8 +150,8 @@ public final class RuntimeInfo {
         table.put("remainHowManyDataToFlush", Long.toString(log.end() - log.persistedEnd()) + " B");
     }
 
-    /// Store time of the log's oldest message. The current time if there is none near its start, because tools
-    /// show its age in hours.
+    /// Returns the store time of the log's oldest message. If there is no message near the log's start, returns the
+    /// current time, because tools display the value as an age in hours.
     private long earliestMillis() {
         long start = sources.log.startPosition();
         try (var view = sources.log.glance(start, LOOKED_AT_BYTES)) {
@@ -177,7 +179,7 @@ public final class RuntimeInfo {
     private static void rates(Map<String, String> table, TrafficCounters traffic) {
         table.put("putTps", traffic.in().perSecond());
         table.put("getTransferredTps", traffic.out().perSecond());
-        // As RocketMQ's exporter spells it.
+        // RocketMQ's exporter uses this spelling.
         table.put("getTransferedTps", traffic.out().perSecond());
         table.put("getTotalTps", traffic.pulls().perSecond());
         table.put("getFoundTps", traffic.foundPulls().perSecond());

@@ -43,7 +43,8 @@ public final class StatisticsHandler implements Feature {
         }
     }
 
-    /// Keys are `topic`, `topic@group`, `queue@topic@group`, or the cluster's name; no name may have an `@`.
+    /// Looks up a statistic. `key` is `topic`, `topic@group`, `queue@topic@group` or the cluster's name; names
+    /// cannot contain `@`.
     private Optional<BrokerStats> find(String name, String key) {
         var parts = key.split("@", -1);
         return switch (parts.length) {

@@ -23,7 +23,7 @@ final class TagScan {
 
     /// Callback for the result.
     interface Searcher {
-        /// At most the requested number of entries, the youngest first.
+        /// Called with at most the requested number of entries, newest first.
         void found(List<QueueEntry> entries);
 
         void failed(IOException why);
@@ -37,12 +37,12 @@ final class TagScan {
     private final ArrayDeque<QueueKey> left;
     private final List<QueueEntry> found = new ArrayList<>();
     private final int entriesAtOnce;
-    /// Start of the unread offsets in the current queue, and the number of matches.
+    /// The start of the offset range `[begin, end)` that remains to be scanned in the current queue.
     private long begin;
     private long end = -1;
     private int foundHere;
 
-    /// `later` runs a step after the lane's other work.
+    /// Creates a scan. `later` runs each step after the lane's other work.
     TagScan(
             MessageSearch.Indexes indexes,
             Executor later,
@@ -84,7 +84,7 @@ final class TagScan {
         later.execute(() -> run(searcher));
     }
 
-    /// Adds the part of a queue that was stored in the requested time.
+    /// Starts scanning a queue, limited to the offsets that were stored in the requested time range.
     private void enter(QueueKey queue) throws IOException {
         begin = times.firstFrom(queue, request.beginTimestamp());
         boolean isOpen = request.endTimestamp() == Long.MAX_VALUE;

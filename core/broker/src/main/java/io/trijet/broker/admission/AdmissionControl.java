@@ -42,7 +42,8 @@ public final class AdmissionControl {
     private long changedNanos;
     private volatile Optional<String> shutBecause = Optional.empty();
 
-    /// `voters`: those of each shard, one of which must have its majority; empty for all members.
+    /// Creates the admission control. `voters` supplies each shard's voters; a majority must be alive in at least
+    /// one shard. An empty list means that all members count.
     public AdmissionControl(
             NodeConfig config, FailureDetector detector, Environment environment, Supplier<List<VotersView>> voters) {
         this.voters = voters;
@@ -53,7 +54,7 @@ public final class AdmissionControl {
         longestStepNanos = config.settings().detector().heartbeat().toNanos();
     }
 
-    /// Starts the checks. Any thread, once, before the failure detector starts.
+    /// Starts the checks. Call once, from any thread, before the failure detector starts.
     public void start() {
         if (!config.electsLeaders()) return;
         lane.post(() -> {
@@ -63,13 +64,13 @@ public final class AdmissionControl {
         detector.afterLook(this::look);
     }
 
-    /// Why clients are rejected; empty while they are accepted. Thread-safe.
+    /// Returns the reason why clients are rejected, or empty while they are accepted. Thread-safe.
     public Optional<String> shutBecause() {
         return shutBecause;
     }
 
-    /// `listener` is called on the lane with the reason when clients must be rejected (immediately if they already
-    /// are), and with empty when they are accepted again. Thread-safe.
+    /// Registers a listener, which runs on the lane. It receives the reason when clients must be rejected
+    /// (immediately if they already are), and empty when they are accepted again. Thread-safe.
     public void onChange(Consumer<Optional<String>> listener) {
         lane.post(() -> {
             listeners.add(listener);
@@ -99,8 +100,8 @@ public final class AdmissionControl {
         listeners.forEach(listener -> listener.accept(shutBecause));
     }
 
-    /// A member that is only suspected does not count for the majority: it is silent, or reports itself that
-    /// it does not keep up.
+    /// Collects the inputs of `AdmissionRule`. A suspected member, which is silent or reports that it cannot keep
+    /// up, does not count towards the majority.
     private AdmissionRule.Facts facts() {
         var health = ofVoters();
         var own = detector.health(config.self());
@@ -108,7 +109,9 @@ public final class AdmissionControl {
         return new AdmissionRule.Facts(health.size(), alive(health), others(health), keepsUp ? "" : own.reason());
     }
 
-    /// While voters change, some shards have the new ones already, and one of them may need a majority of both.
+    /// Returns the health of the voters of the first shard found to have a live majority, or else of a voter set
+    /// that lacks one. During a membership change, shards may have different voters, and a shard may need a
+    /// majority of both the old and the new set.
     private SequencedMap<NodeId, MemberHealth> ofVoters() {
         SequencedMap<NodeId, MemberHealth> missed = new TreeMap<>();
         for (var shard : voters.get()) {

@@ -20,15 +20,15 @@ public final class AdmissionRule {
             return alive > members / 2;
         }
 
-        /// Reason for rejecting clients; empty if there is none.
+        /// Returns the reason for rejecting clients, or an empty string if there is none.
         String objection() {
             if (!trouble.isEmpty()) return trouble;
             return hasMajority() ? "" : "no majority: " + alive + " of " + members + " nodes are alive, " + others;
         }
     }
 
-    /// State of admission: clients are accepted unless there is a reason against it. `hasMet`: a majority was
-    /// reachable once. `contraryNanos`: for how long the facts have contradicted this state.
+    /// The admission state. Clients are accepted while `shutBecause` is empty. `hasMet` is true once a majority has
+    /// been reachable. `contraryNanos` is how long the facts have contradicted this state.
     record State(boolean hasMet, String shutBecause, long contraryNanos) {
         static final State AT_START = new State(false, "", 0);
 
@@ -37,7 +37,7 @@ public final class AdmissionRule {
         }
     }
 
-    /// The next state, `awakeNanos` after the previous check.
+    /// Returns the next state, given that the node has run for `awakeNanos` since the previous check.
     static State next(State before, Facts facts, long awakeNanos, AdmissionDelays delays) {
         boolean hasMet = before.hasMet || facts.hasMajority();
         var objection = facts.objection();

@@ -22,17 +22,17 @@ import java.util.Optional;
 /// read it, but belongs to no node, so that no node can start on it.
 ///
 /// ```
-///  VERSION, LOCK      whose it is, who writes it
-///  backup.json        what belongs to the complete backup (BackupManifest)
+///  VERSION, LOCK      the cluster's identity, and the writer's lock
+///  backup.json        the contents of the complete backup (BackupManifest)
 ///  group-N/log/…      the records
 ///  group-N/kept/…     messages of topics that are kept longer than the log
-///  group-N/state-P    the broker state at position P, where the log does not begin at 0
+///  group-N/state-P    the broker state at position P, if the log does not start at 0
 /// ```
 final class BackupDirectory {
     private static final String NODE = "(backup)";
     private static final String STATE = "state-";
 
-    /// What to do about a directory that takes no more.
+    /// The advice appended to an error when the directory cannot take further backups.
     static final String ELSEWHERE = ": back up to an empty directory, and keep this one until that backup is complete";
 
     private final Disk root;
@@ -67,7 +67,8 @@ final class BackupDirectory {
         return new BackupDirectory(root, cluster);
     }
 
-    /// A manifest of an earlier version means all kept files that are there, so it must name them before more come.
+    /// Adds the list of kept files to a manifest that an earlier version wrote. Such a manifest implicitly includes
+    /// every kept file in the directory, so this must happen before more are copied.
     private static void nameKeptFiles(Disk root) throws IOException {
         var found = readable(root);
         if (found.isEmpty() || found.get().shards().getFirst().kept().isPresent()) return;
@@ -78,7 +79,8 @@ final class BackupDirectory {
         new BackupManifest(old.cluster(), old.clusterId(), old.takenAt(), shards).write(root);
     }
 
-    /// A damaged manifest restores nothing, and is written anew.
+    /// Returns the manifest, or empty if it is missing or corrupt. A corrupt manifest cannot be used for a restore,
+    /// and will be replaced.
     private static Optional<BackupManifest> readable(Disk root) {
         try {
             return BackupManifest.read(root);
@@ -99,7 +101,7 @@ final class BackupDirectory {
         return cluster.shards().get(number);
     }
 
-    /// True if a complete backup includes this shard, so that discarding its copy would lose data.
+    /// Returns true if a complete backup includes this shard, so that discarding its copy would lose data.
     boolean hasComplete(int number) throws IOException {
         return BackupManifest.read(root)
                 .filter(manifest -> number < manifest.shards().size())
@@ -109,7 +111,7 @@ final class BackupDirectory {
     BlockingLog log(LogThread thread, int number) throws BackupRejectedException, IOException {
         var shard = cluster.shards().get(number);
         var usual = StorageConfig.withSegments(cluster.segmentBytes());
-        // Nothing is written ahead: nobody waits for the next record, and the disk may be small.
+        // No preallocation: append latency does not matter here, and the disk may be small.
         var config = new StorageConfig(
                 cluster.segmentBytes(), usual.maxRecordBytes(), usual.batchBytes(), 0, usual.markInterval(), false);
         try {
@@ -123,7 +125,7 @@ final class BackupDirectory {
         }
     }
 
-    /// What a shard keeps besides its log.
+    /// Opens the backup of a shard's kept messages.
     KeptBackup kept(int number) throws BackupRejectedException, IOException {
         var named = readable(root)
                 .filter(manifest -> number < manifest.shards().size())
@@ -136,7 +138,7 @@ final class BackupDirectory {
         }
     }
 
-    /// Durable on return; counts once a manifest names it.
+    /// Writes a shard's state durably. The state becomes part of the backup once a manifest refers to it.
     void save(int shard, State state) throws IOException {
         if (root.usableBytes() < 2 * state.bytes().byteSize()) throw BlockingLog.diskIsFull();
         new StoredValue(DataDirectory.shard(root, shard), STATE + state.position())
@@ -150,7 +152,7 @@ final class BackupDirectory {
         return new State(position, MemorySegment.ofArray(bytes));
     }
 
-    /// From now on the directory holds this backup. What only the one before needed is deleted.
+    /// Completes the backup by writing its manifest, and deletes the files that only the previous backup needed.
     void complete(BackupManifest manifest, LogThread thread) throws BackupRejectedException, IOException {
         manifest.write(root);
         for (int number = 0; number < manifest.shards().size(); number++) {

@@ -24,9 +24,9 @@ import java.util.zip.CRC32C;
 public record BackupManifest(String cluster, String clusterId, String takenAt, List<Shard> shards) {
     private static final String NAME = "backup.json";
 
-    /// The log counts from `start` to `end`, whose last record is of `term`. `state` is the position of the broker
-    /// state beside it, where the log alone does not give it. `kept` has the numbers of the kept files; manifests
-    /// of earlier versions do not name them.
+    /// The backup of one shard: the log from `start` to `end`, whose last record has `term`. `state` is the
+    /// position of the saved broker state, if the state cannot be rebuilt from the log alone. `kept` lists the
+    /// numbers of the kept files, and is absent in manifests of earlier versions.
     public record Shard(String name, long start, long end, long term, OptionalLong state, Optional<List<Long>> kept) {
         Shard withKept(List<Long> numbers) {
             return new Shard(name, start, end, term, state, Optional.of(numbers));
@@ -37,7 +37,7 @@ public record BackupManifest(String cluster, String clusterId, String takenAt, L
         shards = List.copyOf(shards);
     }
 
-    /// Empty if the directory has no complete backup.
+    /// Reads the manifest; returns empty if the directory has no complete backup.
     public static Optional<BackupManifest> read(Disk directory) throws IOException {
         var stored = new StoredValue(directory, NAME).read();
         if (stored.isEmpty()) return Optional.empty();
@@ -63,7 +63,7 @@ public record BackupManifest(String cluster, String clusterId, String takenAt, L
                 json.text("kept").map(BackupManifest::numbers));
     }
 
-    /// Durable on return.
+    /// Writes the manifest durably.
     void write(Disk directory) throws IOException {
         new StoredValue(directory, NAME).write(bytes());
     }
@@ -88,7 +88,7 @@ public record BackupManifest(String cluster, String clusterId, String takenAt, L
                 .build();
     }
 
-    /// Ascending numbers as `3-17,19-19`: there may be 100,000.
+    /// Formats ascending numbers as ranges, such as `3-17,19-19`, because there may be 100,000 of them.
     private static String ranges(List<Long> numbers) {
         var ranges = new StringJoiner(",");
         int first = 0;
@@ -110,7 +110,7 @@ public record BackupManifest(String cluster, String clusterId, String takenAt, L
         return numbers;
     }
 
-    /// Equal for copies of the same backup, and for no other.
+    /// Returns an identifier that is equal only for copies of the same backup.
     public String fingerprint() {
         var crc = new CRC32C();
         crc.update(bytes());

@@ -5,14 +5,14 @@ package io.trijet.broker.backup;
 public interface BackupProgress {
     BackupProgress NONE = new BackupProgress() {};
 
-    /// The shard's log in `[position, end)` is copied now.
+    /// Called before the range `[position, end)` of the shard's log is copied.
     default void begins(String shard, long position, long end) {}
 
     default void at(long position) {}
 
-    /// A file of this size was copied, with messages that outlive the log.
+    /// Called after a file of kept messages has been copied, with its size.
     default void kept(String shard, long bytes) {}
 
-    /// Something that the operator should know about the result.
+    /// Reports a remark about the result to the operator.
     default void note(String text) {}
 }

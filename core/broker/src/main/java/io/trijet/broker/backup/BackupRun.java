@@ -16,7 +16,7 @@ public final class BackupRun {
     private final LogThread thread;
     private final BackupProgress progress;
 
-    /// `root` is the backup directory.
+    /// Creates a run that writes to the backup directory `root`.
     public BackupRun(ClusterSource source, Disk root, LogThread thread, BackupProgress progress) {
         this.source = source;
         this.root = root;
@@ -24,7 +24,8 @@ public final class BackupRun {
         this.progress = progress;
     }
 
-    /// After an `IOException` the next run goes on where this one ended.
+    /// Runs the backup and returns its manifest. After an `IOException`, the next run resumes where this one
+    /// stopped.
     public BackupManifest run(Instant now) throws BackupRejectedException, IOException {
         var cluster = source.cluster();
         var directory = BackupDirectory.take(root, cluster);
@@ -34,7 +35,8 @@ public final class BackupRun {
                 copied.addFirst(new ShardBackup(source, directory, number, log, progress).copy());
             }
         }
-        // The node that answered first may have been behind; the one that gave the first shard's end is not.
+        // The node that responded first may have been lagging; the one that reported the first shard's end is
+        // current.
         var shards = source.cluster().shards();
         if (shards.size() > copied.size())
             throw new IOException("the cluster has a new broker name: " + shards.getLast());

@@ -25,10 +25,10 @@ final class BlockingLog implements AutoCloseable {
         this.log = log;
     }
 
-    /// A record that is yet to get its place in the log.
+    /// A record to append, which has no position yet.
     record NewRecord(RecordKind kind, long term, MemorySegment payload) {}
 
-    /// Opens the log in `shard`, makes it if there is none, and recovers what an interrupted command left.
+    /// Opens the log in `shard`, creating it if necessary, and recovers it if a previous command was interrupted.
     static BlockingLog open(LogThread thread, Disk shard, LogIdentity identity, StorageConfig config)
             throws IOException {
         return thread.call(() -> {
@@ -38,7 +38,7 @@ final class BlockingLog implements AutoCloseable {
         });
     }
 
-    /// The point that the log's first record follows.
+    /// Returns the point that precedes the log's first record.
     LogPoint startPoint() throws IOException {
         return thread.call(log::startPoint);
     }
@@ -47,7 +47,7 @@ final class BlockingLog implements AutoCloseable {
         return thread.call(log::lastPoint);
     }
 
-    /// Whole records from `position` on, at least one.
+    /// Reads one or more complete records, starting at `position`.
     MemorySegment read(long position, int maxBytes) throws IOException {
         return thread.call(() -> {
             try (var view = log.view(position, maxBytes)) {
@@ -56,7 +56,7 @@ final class BlockingLog implements AutoCloseable {
         });
     }
 
-    /// Empties the log and has it begin behind `previous`.
+    /// Empties the log, so that its first record will follow `previous`.
     void beginAt(LogPoint previous) throws IOException {
         thread.call(() -> {
             log.resetTo(previous);
@@ -64,7 +64,7 @@ final class BlockingLog implements AutoCloseable {
         });
     }
 
-    /// Appends whole records as another log has them, if they continue this one. Returns the log's end.
+    /// Appends complete records verbatim from another log; they must continue this one. Returns the log's new end.
     long appendCopy(MemorySegment records) throws IOException {
         return thread.call(() -> {
             checkRoom(records.byteSize());
@@ -74,7 +74,7 @@ final class BlockingLog implements AutoCloseable {
         });
     }
 
-    /// Appends records under new checksums. Returns the log's end.
+    /// Appends records with newly computed checksums. Returns the log's new end.
     long append(List<NewRecord> records) throws IOException {
         return thread.call(() -> {
             long bytes = 0;
@@ -99,7 +99,7 @@ final class BlockingLog implements AutoCloseable {
         return new IOException("the destination disk is full: free up space on it");
     }
 
-    /// Returns once all of it survives a power cut.
+    /// Blocks until all appended records are fsynced.
     void fsync() throws IOException {
         var fsynced = new CompletableFuture<Long>();
         thread.call(() -> {

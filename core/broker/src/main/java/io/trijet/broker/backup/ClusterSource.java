@@ -12,18 +12,18 @@ import java.util.OptionalLong;
 
 /// A cluster as the source of a backup. Each response may come from a different node.
 public interface ClusterSource {
-    /// Identity of the cluster; `shards` in the order of their numbers.
+    /// The identity of the cluster. `shards` is ordered by shard number.
     record Cluster(String name, String id, long segmentBytes, List<String> shards) {
         public Cluster {
             shards = List.copyOf(shards);
         }
     }
 
-    /// Available part of a shard's log: its first record follows `start`, and what lies below `safeEnd` never
-    /// changes. The record that ends where the backup does is of `termBefore`.
+    /// The available part of a shard's log. Its first record follows `start`, and it is immutable below `safeEnd`.
+    /// `termBefore` is the term of the record that ends at the backup's end position.
     record Extent(LogPoint start, long safeEnd, long termBefore) {
-        /// False if the cluster gave up messages that the backup has: two logs that have a record of one term at one
-        /// position are the same up to there.
+        /// Returns true if this log continues the backup, and false if the cluster has discarded messages that the
+        /// backup contains. Two logs that have the same term at the same position are identical up to there.
         boolean isContinuing(LogPoint backup) {
             return backup.position() <= start.position() || backup.term() == termBefore;
         }
@@ -34,21 +34,22 @@ public interface ClusterSource {
 
     Cluster cluster() throws IOException;
 
-    /// A position below which the shard's log has all that was acknowledged before the call; empty if the cluster's
-    /// version cannot say, or the operator does not want to wait for a leader.
+    /// Returns a log position above all messages that were acknowledged before this call. Returns empty if the
+    /// cluster's version does not support this, or the operator chose not to wait for a leader.
     OptionalLong confirmedEnd(String shard) throws IOException;
 
-    /// Waits for a node that has as much as a backup which ends at `end`.
+    /// Returns the available part of the shard's log. Waits for a node that has the log at least up to `end`, the
+    /// backup's current end.
     Extent extent(String shard, long end) throws IOException;
 
-    /// Whole records from `from` on, at least one; empty if retention has deleted them. Waits for the node that has
-    /// them.
+    /// Reads one or more complete records starting at `from`, waiting for a node that has them. Returns empty if
+    /// retention has deleted them.
     Optional<MemorySegment> records(String shard, long from) throws IOException;
 
-    /// What comes next of the messages that the shard keeps besides its log. Waits for a node that knows.
+    /// Fetches the next chunk of the shard's kept messages, waiting for a node that can serve the request.
     KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
 
-    /// The youngest checkpoint. Waits for a node that has one.
+    /// Returns the latest checkpoint, waiting for a node that has one.
     State state(String shard) throws IOException;
 
     /// Sends the next request to the node with this index first. Returns false if there is no such node.

@@ -13,16 +13,17 @@ import java.util.function.Consumer;
 /// The position up to which a shard's log must be copied to include every message acknowledged so far. A replica's own
 /// safe end is not enough: the replica may lag or be partitioned.
 public sealed interface ConfirmedEnd {
-    /// The leader's safe end, after it has confirmed that it leads.
+    /// The leader's safe end, read after it has confirmed its leadership.
     record At(long position) implements ConfirmedEnd {}
 
-    /// No leader has answered, or it does not know yet what was acknowledged before its term.
+    /// No leader has responded, or the leader does not yet know which records were acknowledged before its term.
     record NoLeader() implements ConfirmedEnd {}
 
-    /// The leader may have a version that cannot be asked.
+    /// The leader may run a version that does not support the request.
     record Unsupported() implements ConfirmedEnd {}
 
-    /// Asks the leader through a node. Any thread; the answer comes within the request budget.
+    /// Requests the confirmed end from the leader through `node`. The callback runs within the request's time
+    /// budget. Thread-safe.
     static void ask(BrokerNode node, String shard, Consumer<ConfirmedEnd> whenKnown) {
         if (node.view().featureLevel() < FeatureLevel.OWNERSHIP) {
             boolean isLed = node.view(shard)

@@ -24,16 +24,16 @@ public final class FailoverSource implements ClusterSource {
     private final Patience patience;
     private final boolean needsLeader;
 
-    /// The node that answered last, and is asked first.
+    /// The index of the node that responded last, which is tried first.
     private int current;
 
-    /// Of the nodes that have reported theirs.
+    /// The cluster id of each node that has reported one.
     private final Map<SourceNode, String> clusterIds = new HashMap<>();
 
-    /// That of the first node that answered.
+    /// The expected cluster id, taken from the first node that responded.
     private Optional<String> clusterId = Optional.empty();
 
-    /// How long and how a source waits. `whenWaiting` gets, once for each wait, what is waited for.
+    /// The timeout and the means of waiting for a usable node. `whenWaiting` receives the reason once per wait.
     public record Patience(Duration limit, Clock clock, Pause pause, Consumer<String> whenWaiting) {}
 
     /// Blocks the caller for a while.
@@ -42,11 +42,12 @@ public final class FailoverSource implements ClusterSource {
     }
 
     private interface Request<T> {
-        /// An `IOException` has the reason to ask another node.
+        /// Sends the request to `node`. An `IOException` means that another node should be tried, and gives the
+        /// reason.
         T to(SourceNode node) throws IOException;
     }
 
-    /// Without `needsLeader` it gives what the nodes have, however old that is.
+    /// Creates a source. If `needsLeader` is false, it returns whatever data the nodes have, however stale.
     public FailoverSource(List<? extends SourceNode> nodes, Patience patience, boolean needsLeader) {
         this.nodes = List.copyOf(nodes);
         this.patience = patience;
@@ -134,7 +135,8 @@ public final class FailoverSource implements ClusterSource {
         }
     }
 
-    /// Nodes of other clusters may run on the same machine.
+    /// Checks that the node belongs to the expected cluster, and returns it. Nodes of other clusters may run on the
+    /// same machine.
     private SourceNode ofCluster(SourceNode node) throws IOException {
         var id = clusterIds.get(node);
         if (id == null) id = node.cluster().id();

@@ -27,13 +27,13 @@ public final class LogThread implements AutoCloseable {
         T run() throws IOException;
     }
 
-    /// Way in which a caller waits for the thread.
+    /// The strategy with which a caller waits for the log thread.
     public interface Waiting {
-        /// Returns once `answer` is complete. A `CompletionException` if the thread has failed.
+        /// Blocks until `answer` is complete. Throws a `CompletionException` if the thread has failed.
         void until(CompletableFuture<?> answer);
     }
 
-    /// `ending` ends the thread behind `lane`.
+    /// Creates an instance. `ending` stops the thread that runs `lane`.
     public LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable ending, Tuning tuning) {
         this.tuning = tuning;
         this.lane = lane;
@@ -63,12 +63,12 @@ public final class LogThread implements AutoCloseable {
         });
     }
 
-    /// For what reports errors that nobody can handle.
+    /// Throws the error as an unchecked exception. Serves as the callback for I/O errors that cannot be handled.
     static void fail(IOException why) {
         throw new UncheckedIOException(why);
     }
 
-    /// Runs `work` on the thread. What it throws comes back from here.
+    /// Runs `work` on the log thread and returns its result. Any exception is rethrown as an `IOException`.
     <T> T call(Work<T> work) throws IOException {
         var answer = new CompletableFuture<T>();
         lane.post(() -> {
@@ -81,7 +81,7 @@ public final class LogThread implements AutoCloseable {
         return await(answer);
     }
 
-    /// Waits for what the thread will complete.
+    /// Waits for a future that the log thread completes, and returns its result.
     <T> T await(CompletableFuture<T> answer) throws IOException {
         try {
             waiting.until(answer);

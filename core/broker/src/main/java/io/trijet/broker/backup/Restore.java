@@ -29,7 +29,7 @@ import java.util.List;
 /// new checksum chain, seeded with the new cluster's id, so a node of the old cluster can never continue this log.
 /// Every checksum in the backup is verified along the way.
 public final class Restore implements NodeDirectory.Contents {
-    /// So much is appended at once.
+    /// The number of bytes to append in one batch.
     private static final Tunable BATCH_BYTES = new Tunable("Restore.BATCH_BYTES", 1 << 20, 1);
 
     private final Disk backup;
@@ -40,7 +40,7 @@ public final class Restore implements NodeDirectory.Contents {
     private final LogThread thread;
     private final BackupProgress progress;
 
-    /// `root` is the data directory of the node that `config` describes.
+    /// Prepares a restore into `root`, the data directory of the node that `config` describes.
     public Restore(Disk backup, NodeConfig config, Disk root, LogThread thread, BackupProgress progress)
             throws BackupRejectedException, IOException {
         this.backup = backup;
@@ -61,7 +61,7 @@ public final class Restore implements NodeDirectory.Contents {
                             + config.settings().storage().segmentBytes() + ": set it to the backup's value");
     }
 
-    /// The complete backup in a directory that is only read.
+    /// Returns the manifest of the directory's complete backup, without modifying the directory.
     public static BackupManifest manifestOf(Disk backup) throws IOException {
         return BackupManifest.read(backup)
                 .orElseThrow(() -> new IOException("the directory has no complete backup:"
@@ -82,7 +82,7 @@ public final class Restore implements NodeDirectory.Contents {
         }
     }
 
-    /// Returns where the log begins.
+    /// Restores a shard's log and returns its start position.
     private long writeLog(int number, BackupManifest.Shard shard, Disk disk) throws IOException {
         var identity = new LogIdentity(config.clusterId(), shard.name());
         try (var log =
@@ -117,7 +117,7 @@ public final class Restore implements NodeDirectory.Contents {
         }
     }
 
-    /// The broker's state, and how far each queue had come whose messages are gone.
+    /// Restores the broker's state, and the next offsets of the queues whose messages have been deleted.
     private void writeState(int number, long position, long start, Disk disk) throws IOException {
         var state = BackupDirectory.state(backup, number, position).bytes();
         thread.call(() -> {
@@ -130,7 +130,7 @@ public final class Restore implements NodeDirectory.Contents {
         });
     }
 
-    /// An interrupted restore of another backup may have left some.
+    /// Deletes the indexes and checkpoints that an interrupted restore of another backup may have left.
     private void clearState(Disk disk) throws IOException {
         thread.truncateIndexes(disk, 0);
         thread.call(() -> {
@@ -139,7 +139,7 @@ public final class Restore implements NodeDirectory.Contents {
         });
     }
 
-    /// Appends what the backup's log shows, up to where the backup is whole.
+    /// Appends the backup's records to the new log, up to the end that the manifest lists.
     private final class Filling implements LogInspection.Visitor {
         private final BackupManifest.Shard shard;
         private final LogIdentity identity;
@@ -155,7 +155,7 @@ public final class Restore implements NodeDirectory.Contents {
             this.log = log;
         }
 
-        /// An earlier attempt may have left something.
+        /// Resets the log to `start`, discarding any records of an earlier attempt.
         void begin(LogPoint start) throws IOException {
             hasBegun = true;
             waitingEnd = start.position();

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 /// acknowledged before the backup began, and is at least as recent as every other part: no kept file extends beyond it,
 /// and it names the object of each file that the cluster has archived meanwhile.
 final class ShardBackup {
-    /// Retention may overtake a first backup while its kept files are copied. Each round has fewer files left to
-    /// copy.
+    /// The maximum number of copy rounds. Retention may overtake a first backup while its kept files are being
+    /// copied; each further round has fewer files to copy.
     private static final int MAX_ROUNDS = 10;
 
     private static final int READ_BYTES = 1 << 20;
@@ -40,7 +40,7 @@ final class ShardBackup {
     private final KeptBackup kept;
     private final BackupProgress progress;
 
-    /// The last end that the log was copied to came from a leader.
+    /// Whether a leader confirmed the position up to which the log was last copied.
     private boolean isConfirmed;
 
     ShardBackup(ClusterSource source, BackupDirectory directory, int number, BlockingLog log, BackupProgress progress)
@@ -56,7 +56,7 @@ final class ShardBackup {
 
     BackupManifest.Shard copy() throws BackupRejectedException, IOException {
         long start = continueLog(0);
-        // A log from 0 on says everything.
+        // A log that starts at 0 needs neither a saved state nor kept files.
         if (start == 0) return done(start, OptionalLong.empty(), List.of());
         int nodesTried = 0;
         for (int round = 0; round < MAX_ROUNDS + nodesTried; round++) {
@@ -139,7 +139,8 @@ final class ShardBackup {
         return Math.max(log.startPoint().position(), extent.start().position());
     }
 
-    /// After a forced recovery the log may be shorter than this backup: then no node will ever have its end.
+    /// Returns the available part of the cluster's log. After a forced recovery the log may be shorter than this
+    /// backup; in that case this does not wait for a node to reach the backup's end.
     private Extent extent(OptionalLong confirmed) throws IOException {
         var last = log.last();
         if (confirmed.isPresent() && confirmed.getAsLong() < last.position()) {
@@ -183,7 +184,8 @@ final class ShardBackup {
                 + " that this backup has, in a promotion or a forced recovery";
     }
 
-    /// `why` is the reason that the copy cannot be continued. A complete backup is kept.
+    /// Restarts the copy at the start of the cluster's log, and returns that position. If this would destroy a
+    /// complete backup, throws instead with `why`, the reason that the copy cannot continue.
     private long beginAnew(Extent extent, String why) throws BackupRejectedException, IOException {
         if (directory.hasComplete(number)) throw new BackupRejectedException(why + BackupDirectory.ELSEWHERE);
         log.beginAt(extent.start());

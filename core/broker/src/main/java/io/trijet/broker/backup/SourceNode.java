@@ -12,22 +12,23 @@ import java.util.Optional;
 
 /// One node as the source of a backup. An `IOException` says why it cannot respond now.
 public interface SourceNode {
-    /// For people.
+    /// Returns the node's address for use in messages.
     String address();
 
     Cluster cluster() throws IOException;
 
     ConfirmedEnd confirmedEnd(String shard) throws IOException;
 
-    /// `end` is where the backup ends so far.
+    /// Returns the available part of the shard's log. `end` is the backup's current end position.
     Extent extent(String shard, long end) throws IOException;
 
-    /// Whole records from `from` on, or no bytes if none is safe here; empty if retention has deleted them.
+    /// Reads complete records starting at `from`. Returns zero bytes if this node has no committed record there,
+    /// and empty if retention has deleted the records.
     Optional<MemorySegment> records(String shard, long from) throws IOException;
 
-    /// `Whole` only if nothing more is kept below the position that was asked for.
+    /// Fetches the next chunk of kept messages. Returns `Whole` only if none remain below the requested position.
     KeptFetchResponse kept(String shard, KeptFetchRequest ask) throws IOException;
 
-    /// The youngest checkpoint; empty before the first.
+    /// Returns the latest checkpoint, or empty if there is none yet.
     Optional<State> state(String shard) throws IOException;
 }

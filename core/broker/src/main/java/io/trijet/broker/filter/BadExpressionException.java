@@ -5,7 +5,7 @@ package io.trijet.broker.filter;
 final class BadExpressionException extends Exception {
     private static final long serialVersionUID = 1;
 
-    /// `at` counts characters from 0.
+    /// Creates an exception for an error at the zero-based character index `at`.
     BadExpressionException(int at, String why) {
         super("invalid SQL filter at character " + (at + 1) + ": " + why, null, false, false);
     }

@@ -18,7 +18,7 @@ sealed interface Expression {
     record Constant(Value value) implements Expression {
         static final Constant NULL = new Constant(None.NULL);
 
-        /// True for text and numbers, which can only be compared.
+        /// Returns true for strings and numbers, which are valid only as operands of a comparison.
         boolean isOperand() {
             return value instanceof Value.Text || isNumber();
         }
@@ -128,7 +128,8 @@ sealed interface Expression {
         ENDSWITH
     }
 
-    /// Never null. False if one side is not text, with and without `NOT`.
+    /// A substring test (`CONTAINS`, `STARTSWITH` or `ENDSWITH`). It never yields null, and is false if either side
+    /// is not a string, with or without `NOT`.
     record HasPart(Expression of, Part part, String sought, boolean wanted) implements Condition {
         @Override
         public Value evaluate(Map<String, String> properties) {

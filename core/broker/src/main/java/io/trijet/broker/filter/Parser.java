@@ -47,7 +47,7 @@ final class Parser {
     private final Tokens tokens;
     private Token next;
     private int level;
-    /// Number of comparisons of comparisons: each adds a level for the evaluation.
+    /// The number of chained comparisons, as in `a = b = c`. Each adds a level of nesting to the evaluation.
     private int chained;
 
     private int propertyUses;
@@ -65,7 +65,7 @@ final class Parser {
         return tokens.count();
     }
 
-    /// Number of references to properties.
+    /// Returns the number of property references in the expression.
     int propertyUses() {
         return propertyUses;
     }
@@ -219,7 +219,7 @@ final class Parser {
         }
     }
 
-    /// As in RocketMQ, 0.0 is too small.
+    /// Parses a floating-point literal. As in RocketMQ, 0.0 is rejected as too small.
     private static Value fraction(Token token) throws BadExpressionException {
         double number = Double.parseDouble(token.text());
         if (number == 0) throw new BadExpressionException(token.at(), token + " is too small: write 0");
@@ -229,7 +229,7 @@ final class Parser {
 
     // ---- type rules
 
-    /// What stands where a condition must be: a property alone is one, a text or a number is none.
+    /// Converts an expression to a condition. A bare property is accepted; a string or a number is rejected.
     private static Expression condition(int at, Expression expression) throws BadExpressionException {
         if (expression instanceof Property property) return new Bare(property);
         boolean isCondition =

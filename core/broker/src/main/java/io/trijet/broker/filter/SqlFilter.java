@@ -11,15 +11,15 @@ import java.util.HashMap;
 /// `=`, a property is parsed as the type of the number it is compared with, an impossible comparison makes the whole
 /// filter fail to match, and text after a complete expression is ignored.
 public final class SqlFilter {
-    /// The expression type of subscriptions by SQL.
+    /// The expression type of SQL subscriptions.
     public static final String TYPE = "SQL92";
 
     public static final int MAX_CHARACTERS = 16_384;
-    /// Parentheses, signs, `NOT`s and chained comparisons within each other.
+    /// The maximum nesting depth of parentheses, signs, `NOT`s and chained comparisons.
     public static final int MAX_LEVELS = 100;
 
     private static final int FIXED_BYTES = 256;
-    /// The average of an operand, which is a node with a string, and an operator.
+    /// The estimated heap size per token: the average of an operand (a node with a string) and an operator.
     private static final int TOKEN_BYTES = 48;
 
     /// Result of parsing a filter.
@@ -42,7 +42,7 @@ public final class SqlFilter {
         this.characters = characters;
     }
 
-    /// The filter of a subscription that is not by tags.
+    /// Parses the filter of a subscription that does not use a tag expression.
     public static Parsed of(Subscription subscription) {
         return subscription.expressionType().equals(TYPE)
                 ? parse(subscription.expression())
@@ -66,24 +66,25 @@ public final class SqlFilter {
         }
     }
 
-    /// True only if the expression is true, not if it is null.
+    /// Returns true if the expression evaluates to true. A null result does not match.
     public boolean matches(MessageProperties properties) {
         var values = new HashMap<String, String>();
         properties.forEach(values::put);
         return expression.evaluate(values) == Value.Truth.TRUE;
     }
 
-    /// Upper bound of the bytes that `matches` reads: it may scan all properties for each reference to one.
+    /// Returns an upper bound on the bytes that `matches` reads: it may scan all properties for each property
+    /// reference.
     public long readBytes(MessageProperties properties) {
         return (1L + propertyUses) * properties.encodedBytes();
     }
 
-    /// The time that `matches` takes even without properties, as the bytes that could be read meanwhile.
+    /// Returns the fixed cost of `matches`, expressed as the number of bytes that could be read in the same time.
     public int evaluationBytes() {
         return FIXED_BYTES + 32 * characters;
     }
 
-    /// Approximate memory use.
+    /// Returns the approximate heap size of this filter.
     public int roughBytes() {
         return FIXED_BYTES + TOKEN_BYTES * tokens + 2 * characters;
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 /// whole     0 | [1-9][0-9]*[lL]?
 /// fraction  5.5  5.  .5  5E10  5.5e-3
 /// text      'in single quotes, a quote is '' '
-/// comment   -- to the end of the line     /* or so */
+/// comment   -- to the end of the line     /* or a block */
 /// ```
 final class Tokens {
     enum Kind {
@@ -46,7 +46,7 @@ final class Tokens {
         END
     }
 
-    /// One token. `text`: as written; of a text what is between the quotes.
+    /// One token. `text` is its source text, or for a string literal the content between the quotes.
     record Token(Kind kind, String text, int at) {
         @Override
         public String toString() {
@@ -114,13 +114,13 @@ final class Tokens {
             if (next == ' ' || next == '\t' || next == '\n' || next == '\r' || next == '\f') end = at + 1;
             else if (source.startsWith("--", at)) end = lineEnd();
             else if (source.startsWith("/*", at)) end = source.indexOf("*/", at + 2) + 2;
-            // A comment without an end is none.
+            // An unterminated comment is not treated as a comment.
             if (end <= at) return;
             at = end;
         }
     }
 
-    /// After the line's end, or 0 if there is none.
+    /// Returns the index after the next line break, or 0 if there is none.
     private int lineEnd() {
         for (int i = at; i < source.length(); i++)
             if (source.charAt(i) == '\n' || source.charAt(i) == '\r') return i + 1;
@@ -134,7 +134,7 @@ final class Tokens {
             pair = end;
             end = source.indexOf('\'', end + 2);
         }
-        // The last two quotes may also be an end and a beginning.
+        // The last doubled quote may instead close this string and open another.
         if (end < 0) end = pair;
         if (end < 0) throw new BadExpressionException(from, "unterminated string: the closing quote is missing");
         at = end + 1;
@@ -156,7 +156,7 @@ final class Tokens {
             at = end;
             return new Token(Kind.FRACTION, source.substring(from, end), from);
         }
-        // After a 0 another number begins.
+        // A leading 0 is a complete number; further digits start the next token.
         at = source.charAt(from) == '0' ? from + 1 : digits;
         var whole = new Token(Kind.WHOLE, source.substring(from, at), from);
         boolean isLong = source.charAt(from) != '0' && at < source.length() && "lL".indexOf(source.charAt(at)) >= 0;
@@ -170,7 +170,7 @@ final class Tokens {
         return end;
     }
 
-    /// `from` if there is no whole exponent.
+    /// Returns the index after the exponent that starts at `from`, or `from` if there is no complete exponent.
     private int afterExponent(int from) {
         if (from == source.length() || "eE".indexOf(source.charAt(from)) < 0) return from;
         boolean isSigned = from + 1 < source.length() && "+-".indexOf(source.charAt(from + 1)) >= 0;

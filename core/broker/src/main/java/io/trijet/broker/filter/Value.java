@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 sealed interface Value {
     record Text(String text) implements Value {}
 
-    /// `isInt`: text compared with it must be an `int` too.
+    /// An integer. If `isInt` is set, a string that is compared with it must also parse as an `int`.
     record Whole(long number, boolean isInt) implements Value {}
 
     record Fraction(double number) implements Value {}
@@ -30,14 +30,14 @@ sealed interface Value {
         FAULT
     }
 
-    /// Longer text is no number, because parsing takes longer with each digit.
+    /// The maximum length of a string that is parsed as a number. It bounds the parsing time.
     int MAX_DIGITS = 1000;
 
     /// Compares two values other than `None`. Text is parsed as the other value's type.
     static Value compare(Value left, Value right, IntPredicate holds) {
         if (left instanceof Text(var text) && !(right instanceof Text)) return compare(read(text, right), right, holds);
         if (right instanceof Text(var text) && !(left instanceof Text)) {
-            // As in RocketMQ, fails only in this order.
+            // As in RocketMQ, comparing a Boolean with a string fails only if the Boolean is on the left.
             if (left instanceof Truth) return None.FAULT;
             return compare(left, read(text, left), holds);
         }
@@ -45,7 +45,7 @@ sealed interface Value {
         return Truth.of(holds.test(order(left, right)));
     }
 
-    /// Compares by size: two texts are both read as numbers.
+    /// Compares two values for a relational operator. Two strings are both parsed as numbers.
     static Value compareSize(Value left, Value right, IntPredicate holds) {
         if (left instanceof Text(var one) && right instanceof Text(var other)) {
             return compare(fraction(one), fraction(other), holds);
@@ -98,7 +98,7 @@ sealed interface Value {
         }
     }
 
-    /// A cheap check that avoids most exceptions for text that is no number.
+    /// Returns false if the text is clearly not a number. This cheap check avoids most parse exceptions.
     private static boolean mayBeNumber(String text) {
         if (text.isEmpty() || text.length() > MAX_DIGITS) return false;
         char first = text.charAt(0);

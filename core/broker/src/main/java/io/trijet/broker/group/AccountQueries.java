@@ -37,16 +37,16 @@ import java.util.function.Predicate;
 
 /// Handles queries for the accounts of a consumer group or a topic. Owned by the shard's lane; read-only.
 ///
-/// The leader combines a state that is safe with indexes that have reached it. So a message that moves from a queue
-/// to a timer or to the dead letters meanwhile may be in two figures, but is never in none. A follower reports what it
-/// has.
+/// The leader combines a committed state with indexes that have caught up with it. A message that moves from a queue to
+/// a timer or to the dead letters meanwhile may therefore be counted twice, but is never missed. A follower reports its
+/// local state.
 public final class AccountQueries implements Feature {
     private static final Tunable STEP_ACCOUNTS = new Tunable("AccountQueries.STEP_ACCOUNTS", 16, 1);
 
-    /// An account, a drop or a reset with two copies of its JSON, without the names.
+    /// The estimated heap size of an account, a drop or a reset with two copies of its JSON, excluding names.
     private static final int ROW_BYTES = 1024;
 
-    /// `accounts` combines a state with the current indexes.
+    /// The handler's dependencies. `accounts` combines a broker state with the current indexes.
     public record Parts(
             Replication replication,
             ShardLeadership leadership,
@@ -95,7 +95,8 @@ public final class AccountQueries implements Feature {
         parts.leadership.whenCertain(() -> exchange.guard(then), ConsumerOffsets.whenDeposed(exchange));
     }
 
-    /// Broadcasting consumers store their own offsets, so what they are owed is not known here.
+    /// Returns the topics that the group subscribes to, or none for a broadcasting group. Broadcasting consumers
+    /// store their own offsets, so the broker cannot know which messages they are owed.
     private Set<String> subscribedTopics(String group) {
         boolean isShared = !parts.memberships.isBroadcasting(group);
         return isShared ? parts.memberships.subscriptions(group).keySet() : Set.of();
@@ -105,7 +106,7 @@ public final class AccountQueries implements Feature {
         return ROW_BYTES + 4L * (group.length() + topic.length());
     }
 
-    /// One answer, which is collected in steps.
+    /// A query whose response is built in steps.
     private final class Query {
         private final AdminRequest.DescribeAccounts request;
         private final ShardAccounts source;
@@ -155,7 +156,8 @@ public final class AccountQueries implements Feature {
             return groups;
         }
 
-        /// A group's own totals may name topics that are deleted by now.
+        /// Adds the drop totals that match the request. A group's own totals may refer to topics that have been
+        /// deleted.
         private void addTotals(Set<String> topics) {
             for (var drop : source.state().drops()) {
                 boolean isOfGroup = request.group().map(drop.group()::equals).orElse(true);
@@ -188,14 +190,15 @@ public final class AccountQueries implements Feature {
             exchange.answer(Response.ok(body.encode()));
         }
 
-        /// False if the query is rejected for lack of memory.
+        /// Adds the subject's pending resets. Returns false if the query was rejected for lack of memory.
         private boolean addResets(Subject subject, ProgressMemory.Reservation reservation) {
             var pending = parts.resets.pending(subject.group, subject.topic);
             resets.addAll(pending);
             return pending.isEmpty() || reservation.growOrReject(pending.size() * rowBytes("", subject.topic));
         }
 
-        /// As for its lag, a topic that the group has left does not count, unless retries are still to come from it.
+        /// Adds the account of one group and topic. As with consumer lag, a topic that the group no longer
+        /// subscribes to is omitted unless it has pending retries.
         private void add(Subject subject) {
             var account = source.of(subject.group, subject.topic);
             boolean isAbandoned =

@@ -71,7 +71,8 @@ public final class Assignments implements Feature {
         }
     }
 
-    /// A client whose heartbeat has not arrived keeps its queues.
+    /// Responds with the client's share of the queues. A client whose heartbeat has not arrived keeps its current
+    /// queues.
     private void answerShare(List<MessageQueue> queues, AssignmentQuery query, boolean byCircle, Exchange exchange) {
         var members = List.copyOf(known.idsOf(query.group()));
         if (members.contains(query.clientId())) answer(share(queues, members, query.clientId(), byCircle), exchange);
@@ -82,7 +83,7 @@ public final class Assignments implements Feature {
         exchange.answer(Response.ok(new Assignment(queues, Assignment.RequestMode.PULL).encode()));
     }
 
-    /// Who pops takes from all queues of a broker name: that is its queue -1.
+    /// Returns one entry per broker name with queue id -1, which makes a POP consumer read from all queues there.
     private static List<MessageQueue> onEachBroker(List<MessageQueue> queues) {
         return queues.stream()
                 .map(queue -> new MessageQueue(queue.topic(), queue.brokerName(), -1))
@@ -90,8 +91,8 @@ public final class Assignments implements Feature {
                 .toList();
     }
 
-    /// RocketMQ: `AllocateMessageQueueAveragely` and `AllocateMessageQueueAveragelyByCircle`. `queues` and
-    /// `members` are sorted; who is no member gets nothing.
+    /// Returns the queues assigned to `client`, or none if it is not a member. `queues` and `members` must be
+    /// sorted (RocketMQ: `AllocateMessageQueueAveragely` and `AllocateMessageQueueAveragelyByCircle`).
     static List<MessageQueue> share(List<MessageQueue> queues, List<String> members, String client, boolean byCircle) {
         int index = members.indexOf(client);
         if (index < 0) return List.of();

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// A push may be lost, so its sender repeats it until it has had its effect. Its bytes must not change afterwards.
 public final class ClientOutbox {
     private final Lane lane;
-    /// Null until the first shard is assembled, when no client is registered either.
+    /// The relay; null until the first shard is assembled. No client can be registered before then.
     private volatile @Nullable ClientRelay relay;
 
-    /// `lane` is the first shard's.
+    /// Creates an outbox that posts to `lane`, the first shard's lane.
     public ClientOutbox(Lane lane) {
         this.lane = lane;
     }
@@ -32,7 +32,8 @@ public final class ClientOutbox {
                 .forEach(id -> toClient(new PushToClient(id, group, push), false)));
     }
 
-    /// `isRepeated`: the client was sent this before without effect, so another of its connections is worth a try.
+    /// Sends a push to one client. `isRepeated` means that an earlier push had no effect, so another of the
+    /// client's connections may be tried.
     public void toClient(PushToClient call, boolean isRepeated) {
         assert call.push().isOneWay() : "push " + call.push().code() + " expects a response";
         post(open -> open.send(call, isRepeated ? ClientRelay.Via.ANY : ClientRelay.Via.NEAREST, _ -> {}));

@@ -27,11 +27,11 @@ import java.util.function.Consumer;
 ///
 /// Owned by the shard's lane. The callback is called once: with the response, or with empty on a timeout.
 public final class ClientPushes {
-    /// Maximum number of requests that wait for an answer.
+    /// The maximum number of requests that await a response.
     static final Tunable MAX_WAITING = new Tunable("ClientPushes.MAX_WAITING", 10_000, 1);
-    /// The request that causes a push, without the bytes that the push repeats.
+    /// The estimated heap size of the request that causes a push, excluding the bytes that the push repeats.
     private static final int REQUEST_BYTES = 1000;
-    /// So much may wait even if producers have used up the share.
+    /// The memory that pending pushes may use even if producers have exhausted the memory share.
     private static final int ASSURED_BYTES = 1 << 20;
 
     static final Response BUSY = Response.reject(
@@ -39,7 +39,7 @@ public final class ClientPushes {
     static final Response LATE =
             Response.reject(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
 
-    /// A registered client that may get one particular push.
+    /// A registered client that is authorized to receive a particular push.
     static final class Recipient {
         private final Connection connection;
         private final Client client;
@@ -89,7 +89,7 @@ public final class ClientPushes {
         return permissions;
     }
 
-    /// Those of the registered connections that have the permissions.
+    /// Returns the registered connections that have the needed permissions.
     List<Recipient> permitted(List<Connection> registered, List<RequiredAccess> needed) {
         return registered.stream()
                 .map(connection -> new Recipient(connection, clientOf(connection)))
@@ -101,14 +101,14 @@ public final class ClientPushes {
         return Objects.requireNonNull(registry.client(registered));
     }
 
-    /// Sends a request without waiting for an answer.
+    /// Sends a one-way request.
     void report(Recipient recipient, Push push) {
         assert push.isOneWay() : "push " + push.code() + " expects a response";
         recipient.connection.push(FrameCodec.encodePush(push, ++lastOpaque));
     }
 
-    /// Sends a request. The answer's bytes are valid only during `whenKnown`. False, with nothing sent, if too
-    /// many requests wait.
+    /// Sends a request. The response's bytes are valid only during `whenKnown`. Returns false without sending if
+    /// too many requests are pending.
     boolean ask(Recipient recipient, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
         var connection = recipient.connection;
         if (waiting.size() >= maxWaiting) return false;
@@ -127,7 +127,7 @@ public final class ClientPushes {
         return true;
     }
 
-    /// Handles an answer. Ignores it unless it comes from the client that was asked.
+    /// Handles a response. Ignores it unless it arrives on the connection on which the request was sent.
     void answered(Frame answer, Connection connection) {
         var query = waiting.get(answer.opaque());
         if (query == null || !query.connection.equals(connection)) return;

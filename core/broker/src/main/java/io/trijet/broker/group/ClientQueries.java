@@ -55,7 +55,8 @@ public final class ClientQueries implements Feature {
         handlers.on(AdminRequest.AllProducers.class, (request, exchange) -> allProducers(exchange));
     }
 
-    /// An empty list would make every member give up its queues, so an unknown group is an error instead.
+    /// Responds with the client ids of a group's members. An unknown group is an error, because an empty list would
+    /// make every member release its queues.
     private void ids(ConsumerRequest.ConsumerIds request, Exchange exchange) {
         var ids = known.idsOf(request.group());
         if (ids.isEmpty()) {

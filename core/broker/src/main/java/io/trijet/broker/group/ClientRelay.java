@@ -26,16 +26,16 @@ import java.util.stream.Stream;
 /// that sends it and the node that delivers it both apply `PushPermissions`.
 public final class ClientRelay implements Feature {
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
-    /// For a consumer that runs its listener or collects stack traces.
+    /// The timeout for requests that make a consumer run its listener or collect stack traces.
     private static final long SLOW_TIMEOUT_NANOS = 10_000_000_000L;
 
-    /// Which connection gets the push, if the client has several.
+    /// Selects the connection that receives a push, if the client has several.
     enum Via {
-        /// One to this node, if there is any.
+        /// Prefers a connection to this node.
         NEAREST,
-        /// A random one, because an earlier push may have gone to one that is dead and has not expired yet.
+        /// Picks a random connection, because an earlier push may have gone to a dead one that has not expired yet.
         ANY,
-        /// Only one to this node, because the push comes from another.
+        /// Uses only a connection to this node, because another node has forwarded the push.
         LOCAL
     }
 
@@ -66,15 +66,15 @@ public final class ClientRelay implements Feature {
                 (call, exchange) -> send(call, Via.LOCAL, answer -> exchange.guard(() -> exchange.answer(answer))));
     }
 
-    /// The registrations of a consumer group that may get pushes about it.
+    /// Returns the group's registered consumers that may receive pushes about the group.
     List<ClientLocation> consumersOf(String group) {
         var registered = clients.locateConsumers(group).toList();
         return pushes.permissions().candidates(registered, ClientLocation::client, PushPermissions.toJoin(group));
     }
 
-    /// Calls `then` once, on the lane: with the client's response, or with the reason that there is none. A
-    /// one-way push succeeds once it is on its way. The push's bytes are needed only during this call, and the
-    /// response's are valid only during `then`.
+    /// Sends a push and calls `then` once, on the lane, with the client's response or an error. A one-way push
+    /// succeeds as soon as it is sent. The push's bytes are needed only during this call, and the response's are
+    /// valid only during `then`.
     void send(PushToClient call, Via via, Consumer<Response> then) {
         var registered = locate(call)
                 .filter(each -> each.client().id().equals(call.clientId()))
@@ -108,8 +108,8 @@ public final class ClientRelay implements Feature {
                         Math.floorMod(context.environment().randomness().nextLong(), candidates.size()));
     }
 
-    /// Clients choose their own ids, and a reply needs no permission. So nobody gets it while several users claim the
-    /// id.
+    /// Returns true if the push is a reply to a client id that several users claim. Such a reply is not delivered,
+    /// because clients choose their own ids and receiving a reply needs no permission.
     private static boolean isAmbiguousReply(PushToClient call, List<ClientLocation> candidates) {
         var users = candidates.stream().flatMap(each -> each.client().signer().map(Signer::user).stream());
         return call.push().code() == RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT

@@ -27,15 +27,15 @@ import java.util.function.ToLongFunction;
 
 /// The committed offset of each consumer group in each queue (RocketMQ: `ConsumerOffsetManager`).
 ///
-/// Owned by the shard's lane. On the leader, an offset is logged with the next batch, and any offset returned to a
-/// consumer is safe: no later leader returns a lower one. In modes where an operator appoints leaders, a follower
-/// without a leader remembers the offsets that consumers commit; they are logged if this node is promoted, and
-/// otherwise forwarded to the new leader (`ProgressForwarder`). In modes with elections, only the leader serves
-/// offsets, because a member that has just started may be far behind what was safe.
+/// Owned by the shard's lane. On the leader, an offset is logged with the next batch, and is returned to a consumer
+/// only once its record is below the safe end, so no later leader returns a lower one. In modes where an operator
+/// appoints leaders, a follower without a leader remembers the offsets that consumers commit; they are logged if this
+/// node is promoted, and otherwise forwarded to the new leader (`ProgressForwarder`). In modes with elections, only the
+/// leader serves offsets, because a member that has just started may be far behind the committed log.
 public final class ConsumerOffsets {
-    /// What a leaderless follower remembers at most; consumers commit again every 5 s.
+    /// The maximum number of offsets that a leaderless follower remembers. Consumers commit again every 5 s.
     static final Tunable MAX_REMEMBERED = new Tunable("ConsumerOffsets.MAX_REMEMBERED", 100_000, 1);
-    /// A remembered offset without its names.
+    /// The estimated heap size of a remembered offset, excluding the group and topic names.
     private static final int OFFSET_BYTES = 170;
 
     /// Parts of the shard that offsets are read from and committed with.
@@ -68,8 +68,8 @@ public final class ConsumerOffsets {
         forwarder = new ProgressForwarder(context, parts.router, parts.log);
     }
 
-    /// Takes what a consumer says. While an operator's reset of the queue is pending it is
-    /// ignored. Returns why it cannot be kept; empty if it can.
+    /// Commits a consumer's offset, which is ignored while an operator's reset of the queue is pending. Returns the
+    /// reason if the offset cannot be stored, and otherwise empty.
     public Optional<String> commit(String group, QueueKey queue, long queueOffset) {
         var fault = machine.fault(group, List.of(queue));
         if (fault.isPresent() || machine.commitOffset(group, queue, queueOffset)) return fault;
@@ -88,15 +88,15 @@ public final class ConsumerOffsets {
         remembered.put(key, queueOffset);
     }
 
-    /// The same, for an offset that a follower received while there was no leader: the consumer may have advanced
-    /// here since.
+    /// Commits an offset only if it is higher than the current one. Used for offsets that a follower received while
+    /// there was no leader, because the consumer may have advanced on this node since.
     Optional<String> commitIfFurther(String group, QueueKey queue, long queueOffset) {
         var known = committed(group, queue);
         boolean isFurther = known.isEmpty() || queueOffset > known.getAsLong();
         return isFurther ? commit(group, queue, queueOffset) : Optional.empty();
     }
 
-    /// The group's next offset in the queue, if it ever committed one.
+    /// Returns the group's next offset in the queue, or empty if it has never committed one.
     public OptionalLong committed(String group, QueueKey queue) {
         var reset = machine.state().pendingReset(group, queue);
         if (reset.isPresent()) return reset;
@@ -104,9 +104,9 @@ public final class ConsumerOffsets {
         return fresh == null ? machine.offset(group, queue) : OptionalLong.of(fresh);
     }
 
-    /// Passes the result of `look` to `report` once it can no longer be reverted: this node was certainly the leader
-    /// at the time of the request, and the progress that it knew is safe. If no replica can make anything safe, the
-    /// known state is used as it is.
+    /// Passes the result of `look` to `report` once it can no longer be reverted: this node has confirmed that it
+    /// was the leader at the time of the request, and the offsets that it read are below the safe end. If no
+    /// replica is available to commit records, the current state is used as it is.
     public <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> report) {
         replication.confirmLead(() -> exchange.guard(() -> whenSafe(exchange, look, report)), whenDeposed(exchange));
     }
@@ -133,14 +133,15 @@ public final class ConsumerOffsets {
                 outcome, "leadership was lost before the progress was safe", () -> report.accept(found)));
     }
 
-    /// True if nobody leads here and this follower answers all the same, as well as it can.
+    /// Returns true if the shard has no leader and this follower serves offsets on a best-effort basis.
     public boolean answersWithoutLeader() {
         return !electsLeaders
                 && replication.leadership() instanceof Leadership.Following following
                 && following.leader().isEmpty();
     }
 
-    /// What was committed here without a leader may count messages that only the last leader had.
+    /// Caps the remembered offsets at the ends of their queues. Offsets that were committed without a leader may
+    /// count messages that only the previous leader had.
     void limitRemembered(ToLongFunction<QueueKey> ends) {
         forwarder.end().forEach(remembered::putIfAbsent);
         remembered.replaceAll((key, queueOffset) -> Math.min(queueOffset, ends.applyAsLong(key.queue())));
@@ -171,7 +172,8 @@ public final class ConsumerOffsets {
         forgetAll();
     }
 
-    /// What the log says may be further: its end was not known to be safe when consumers asked here.
+    /// Commits a remembered offset if it exceeds the logged one. The log may be ahead, because its tail was not
+    /// known to be committed when consumers queried this node.
     private void takeOver(OffsetKey key, long queueOffset) {
         var logged = machine.offset(key.group(), key.queue());
         if (logged.isEmpty() || queueOffset > logged.getAsLong())

@@ -7,10 +7,11 @@ import java.util.LinkedHashMap;
 
 /// The readers that have recently presented an untrusted offset. Owned by the shard's lane.
 ///
-/// A lite pull consumer that is moved back keeps committing its old offset until its application polls again. Its
-/// pulls run ahead, so that offset is soon among those that it was given, although it has consumed none of them.
+/// A lite pull consumer that is rewound keeps committing its old offset until its application polls again. Because it
+/// prefetches, the old offset soon lies within the range that it has pulled, although it has consumed none of it.
 final class CorrectedReaders {
-    /// A consumer that polls has replaced its old offset after two commit intervals of 5 s.
+    /// The time to wait for a corrected consumer to replace its old offset. A polling consumer needs two commit
+    /// intervals of 5 s.
     private static final long SETTLE_NANOS = Duration.ofSeconds(30).toNanos();
 
     private record Correction(long movedTo, long nanos, long oldOffset, boolean hasCommitted) {}
@@ -18,14 +19,14 @@ final class CorrectedReaders {
     private static final long REPLACED = -1;
 
     private final Clock clock;
-    /// The oldest correction first.
+    /// The last correction of each reader, oldest first.
     private final LinkedHashMap<StaleOffsets.Reader, Correction> corrections = new LinkedHashMap<>();
 
     CorrectedReaders(Clock clock) {
         this.clock = clock;
     }
 
-    /// Above `maxCount`, the oldest correction is forgotten.
+    /// Records a correction, and evicts the oldest one if there are more than `maxCount`.
     void add(StaleOffsets.Reader reader, long untrusted, long movedTo, int maxCount) {
         corrections.putLast(reader, new Correction(movedTo, clock.nanos(), untrusted, false));
         if (count() > maxCount) corrections.pollFirstEntry();
@@ -35,8 +36,9 @@ final class CorrectedReaders {
         corrections.remove(reader);
     }
 
-    /// False for the offset that the reader was moved to: a push consumer commits that, and then queries it.
-    /// The old offset stays suspect while the reader has fetched beyond it, because polling would replace it.
+    /// Records a commit, and returns true if it may repeat the offset from before the reader's correction. The old
+    /// offset remains suspect while the reader has fetched beyond it, because polling would have replaced it.
+    /// Returns false for the corrected offset itself, which a push consumer commits and then queries.
     boolean isSettling(StaleOffsets.Reader reader, long committed, long fetchedTo) {
         var last = corrections.get(reader);
         if (last == null) return false;

@@ -29,21 +29,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Finds the messages that retention has deleted ahead of groups that do not move, and forgets old totals of drops.
+/// Finds the messages that retention has deleted before idle groups consumed them, and removes old drop totals.
 ///
 /// Owned by the shard's lane. The leader visits a bounded number of queues each second. A late visit loses nothing:
 /// `DropRecorder` counts the same messages when the group's offset passes them.
 public final class ExpirySweep implements Feature {
-    /// A total is kept for so long after its last drop.
+    /// How long a drop total is retained after its last drop.
     private static final Duration TOTALS_KEPT = Duration.ofDays(30);
 
-    /// For so long a group with unused offsets may have no members before those offsets count again.
+    /// How long a group that does not use its stored offsets may be without members before the sweep considers
+    /// those offsets again.
     private static final long RESTART_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final int SECONDS_BETWEEN_ROUNDS = 5;
     private static final Tunable STEP_ITEMS = new Tunable("ExpirySweep.STEP_ITEMS", 2048, 32);
 
-    /// Parts of the shard that say what to visit, and whether the result can be logged now.
+    /// The shard components that determine which queues to visit, and whether the result can be logged now.
     public record Parts(
             ShardLeadership leadership,
             PendingAppends pending,
@@ -108,7 +109,7 @@ public final class ExpirySweep implements Feature {
         return parts.memberships.of(group) == null && unusedNanos.containsKey(group);
     }
 
-    /// Returns the number of queues and messages that it has handled.
+    /// Sweeps one topic of the current group. Returns the number of queues and messages handled.
     private int visit(String topic, int maxMessages) {
         boolean isAbandoned = ConsumedTopics.isAbandoned(
                 group, topic, parts.memberships.subscriptions(group).keySet());

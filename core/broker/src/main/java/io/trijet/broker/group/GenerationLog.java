@@ -42,7 +42,8 @@ public final class GenerationLog implements Feature {
                 .ifPresent(this::begin);
     }
 
-    /// Only the lost log could show how many messages are missing, if any.
+    /// Logs the start of a generation, with a loss of unknown size: only the lost log could show how many messages
+    /// are missing, if any.
     private void begin(Fork fork) {
         long term = replication.leadership().term();
         var entry = new Lineage.Entry(

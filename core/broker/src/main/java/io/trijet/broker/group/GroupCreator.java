@@ -23,9 +23,10 @@ public record GroupCreator(
         ShardLeadership leadership,
         RequestRouter router,
         FeatureLevel level) {
-    /// `whenDone` runs on the lane, whatever the outcome: the next heartbeat tries again. Without a leader it runs at
-    /// once, because registering needs none. A leader of an earlier version would reset the settings of a group
-    /// that exists, so it is not asked.
+    /// Creates the client's consumer groups that do not exist yet. `whenDone` runs on the lane whatever the
+    /// outcome, since the next heartbeat retries; without a leader it runs at once, because registration needs no
+    /// leader. No request is sent to a leader of an earlier version, which would reset the settings of an existing
+    /// group.
     void createMissing(Client client, boolean isVersion5, Runnable whenDone) {
         var wanted = isVersion5
                 ? ofVersion5(client)
@@ -47,7 +48,9 @@ public record GroupCreator(
         router.askOwnShard(context, request, _ -> whenDone.run());
     }
 
-    /// Its subscriptions decide on its group's order, and a simple consumer may name them only with its first receive.
+    /// Returns the settings for a version 5 client's groups. The subscriptions determine whether a new group is
+    /// ordered, so it is skipped until there are some: a simple consumer may not name them before its first
+    /// receive.
     private List<GroupConfig> ofVersion5(Client client) {
         boolean mayOrder = level.current() >= FeatureLevel.SESSIONS;
         return client.memberships().values().stream()

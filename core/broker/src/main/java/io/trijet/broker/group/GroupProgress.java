@@ -114,7 +114,7 @@ public final class GroupProgress implements Feature {
         respondWhenSafe(exchange, () -> read(exchange, request.group(), () -> reader.progress(request.group(), asked)));
     }
 
-    /// On a leader, the task that `look` returns runs once the offsets that it saw cannot be reverted.
+    /// Runs the task that `look` returns. A leader first waits until the offsets that were read cannot be reverted.
     private void respondWhenSafe(Exchange exchange, Supplier<Runnable> look) {
         if (isLeading()) offsets.whenLasting(exchange, look, Runnable::run);
         else look.get().run();
@@ -165,13 +165,13 @@ public final class GroupProgress implements Feature {
         return () -> respondInSteps(exchange, new StepwiseEncoder(body.toJson()));
     }
 
-    /// Encoding 50,000 queues at once can take longer than an election timeout.
+    /// Encodes the response in steps and sends it. Encoding 50,000 queues at once can exceed an election timeout.
     private void respondInSteps(Exchange exchange, StepwiseEncoder body) {
         if (body.writeValues(context.tuned(VALUES_PER_STEP))) exchange.answer(Response.ok(body.finish()));
         else context.lane().yieldThen(() -> exchange.guard(() -> respondInSteps(exchange, body)));
     }
 
-    /// Reads now, and returns the task that responds.
+    /// Reads the progress immediately, and returns a task that sends the response.
     private Runnable read(Exchange exchange, String group, Reading reading) {
         try {
             return responseWith(exchange, reading.run());

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// queue count on every shard. The earliest record applies, whichever shard has it. A group that has offsets but no
 /// such record is taken to have started before every queue in which it has no offset.
 public final class GroupStarts {
-    /// A field of `QUERY_CONSUMER_OFFSET` with a shard's number. That shard asks how many queues it had at the group's
-    /// start.
+    /// The extension field of `QUERY_CONSUMER_OFFSET` with which a shard requests its queue count at the time the
+    /// group started. Its value is the requesting shard's number.
     static final String QUEUES_OF_SHARD = "trijetQueuesOfShard";
 
     private static final int NONE_ADDED = Integer.MAX_VALUE;
@@ -54,13 +54,13 @@ public final class GroupStarts {
         this.level = level;
     }
 
-    /// False until an upgrade is finished: nothing is recorded, and no queue is known as added.
+    /// Returns true if the feature level allows recording group starts. Until then, no queue is treated as added.
     public boolean isEnabled() {
         return level.current() >= FeatureLevel.OWNERSHIP;
     }
 
-    /// Records the group's start, unless this shard knows the group in the topic already. Call it before the group gets
-    /// its first offset. A start that is not recorded can only make the group receive more.
+    /// Records the group's start in the topic, unless this shard already has a start or offsets for it. Call this
+    /// before the group gets its first offset. A missing record can only make the group receive more messages.
     public void record(String group, String topic) {
         boolean hasRoom =
                 machine.state().startCount() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS)
@@ -76,15 +76,15 @@ public final class GroupStarts {
         machine.propose(new StateChange.GroupStarted(group, topic, counts), AppendListener.NOBODY);
     }
 
-    /// Whether the group has an offset in any queue of the topic on this shard.
+    /// Returns true if the group has an offset in any queue of the topic on this shard.
     public boolean hasOffsets(String group, String topic) {
         var fromTopicOn = machine.state().offsetsOf(group).tailMap(new QueueKey(topic, 0));
         return !fromTopicOn.isEmpty() && fromTopicOn.firstKey().topic().equals(topic);
     }
 
-    /// Finds the id of the first of this shard's queues that was added after the group started; all higher ones were,
-    /// too. Reports empty if a shard that may know the group did not answer. Other shards are asked only while the
-    /// result is above `lowestId`, the lowest queue id that the caller cares about.
+    /// Finds the lowest id among this shard's queues that were added after the group started; all queues with
+    /// higher ids were added later, too. Reports empty if a shard that may know the group did not respond. Other
+    /// shards are queried only while the result is above `lowestId`, the lowest queue id that the caller needs.
     public void findFirstAdded(String group, String topic, int lowestId, Consumer<OptionalInt> whenKnown) {
         if (!isEnabled()) {
             whenKnown.accept(OptionalInt.of(NONE_ADDED));
@@ -130,7 +130,7 @@ public final class GroupStarts {
         return number(answer.get().fields().get("queueCount"));
     }
 
-    /// The answer to the shard whose number is `askedBy`.
+    /// Builds the response to a queue count query from the shard whose number is `askedBy`.
     Response answer(String group, String topic, String askedBy) {
         var shard = number(askedBy);
         if (shard.isEmpty())
@@ -148,7 +148,8 @@ public final class GroupStarts {
         }
     }
 
-    /// How many queues the topic had on `shard` when the group started here; empty if it has not started here.
+    /// Returns the number of queues that the topic had on `shard` when the group started on this shard, or empty if
+    /// it has not started here.
     private OptionalInt queueCountAtStart(String group, String topic, int shard) {
         var counts = machine.state().queueCountsAtStart(group, topic);
         if (counts.isPresent())

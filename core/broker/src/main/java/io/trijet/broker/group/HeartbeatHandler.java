@@ -46,8 +46,8 @@ public final class HeartbeatHandler implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatHandler.class);
     private static final long SCAN_NANOS = 10_000_000_000L;
 
-    /// Registered clients: those of this node, of all nodes, and what the other shards
-    /// of this node are shown of them.
+    /// The client registries: this node's clients, those of all nodes, and the memberships published to this node's
+    /// other shards.
     public record Clients(ClientRegistry registry, ClusterClients known, SharedMemberships memberships) {}
 
     private final ClientRegistry registry;
@@ -147,8 +147,9 @@ public final class HeartbeatHandler implements Feature {
         }
     }
 
-    /// A client that cannot add a group or topic keeps the others. They take the versions of the rejected heartbeat,
-    /// because a pull is only served by its client's latest version.
+    /// Renews the client's existing registration after a heartbeat was rejected for adding too many groups or
+    /// topics. The existing subscriptions take their versions from that heartbeat, because a pull is served only
+    /// with its client's latest subscription version.
     private void renewKnownPart(Connection connection, Client rejected, boolean withoutSubscriptions, long nowNanos) {
         var known = registry.client(connection);
         if (known == null) return;
@@ -185,7 +186,8 @@ public final class HeartbeatHandler implements Feature {
         exchange.answer(Response.ok());
     }
 
-    /// Tags need no check (RocketMQ: `ClientManageProcessor.checkClientConfig`).
+    /// Validates a subscription's SQL filter. Tag expressions need no check (RocketMQ:
+    /// `ClientManageProcessor.checkClientConfig`).
     private static void checkConfig(ConsumerRequest.CheckClientConfig request, Exchange exchange) {
         var subscription = request.check().subscription();
         if (!subscription.isTagExpression() && SqlFilter.of(subscription) instanceof SqlFilter.Parsed.Bad(var why)) {
@@ -227,11 +229,11 @@ public final class HeartbeatHandler implements Feature {
         changed.addAll(changedGroups);
     }
 
-    /// Notifies every member, including the new one: each then asks for the list of members and rebalances the
-    /// queues.
+    /// Notifies all members of the changed groups, including new ones. Each then requests the member list and
+    /// rebalances.
     ///
-    /// If another node has reported the new member first, only that member is notified: it may have got a list from
-    /// this node before the report arrived.
+    /// If another node has already reported the new member, only that member is notified: it may have received a
+    /// list from this node before the report arrived.
     private void notifyMembers() {
         var toReport = List.copyOf(changed);
         changed.clear();

@@ -15,20 +15,22 @@ final class LastOffsets {
     private record Last(long queueOffset, long nanos) {}
 
     private final Clock clock;
-    /// The least recently served first.
+    /// The last offset returned for each host, group and queue, least recently served first.
     private final LinkedHashMap<StaleOffsets.Reader, Last> byHost = new LinkedHashMap<>();
 
     LastOffsets(Clock clock) {
         this.clock = clock;
     }
 
-    /// Above `maxCount`, the least recently served is forgotten.
+    /// Records the offset returned to a reader, and evicts the least recently served entry if there are more than
+    /// `maxCount`.
     void gave(StaleOffsets.Reader reader, long queueOffset, int maxCount) {
         byHost.putLast(withoutPort(reader), new Last(queueOffset, clock.nanos()));
         if (byHost.size() > maxCount) byHost.pollFirstEntry();
     }
 
-    /// Only after a pause, because another process on the host may just be passing the reader's stale offset.
+    /// Returns true if this is the last offset returned to the reader's host, and the host has paused since.
+    /// Without the pause, another process on the host could just be passing the reader's stale offset.
     boolean stoppedAt(StaleOffsets.Reader reader, long queueOffset) {
         var last = byHost.get(withoutPort(reader));
         return last != null

@@ -17,7 +17,7 @@ public final class LateCommits {
     private static final String KNOWN_OFFSET = "trijetKnownOffset";
     private static final int RECENT_COUNT = 2048;
 
-    /// A ring with the fingerprints of the last forwarded commits.
+    /// A ring buffer of the fingerprints of recently forwarded commits.
     private final long[] recent = new long[RECENT_COUNT];
 
     private int next;
@@ -34,7 +34,7 @@ public final class LateCommits {
                 .build());
     }
 
-    /// Whether the commit may replace the leader's `current` offset. If so, it is remembered.
+    /// Returns true, and remembers the commit, if it may replace the leader's `current` offset.
     boolean admit(UpdateConsumerOffset commit, ArrivedRequest request, long current) {
         var known = request.fields().get(KNOWN_OFFSET);
         if (known == null) return true;
@@ -48,7 +48,8 @@ public final class LateCommits {
         return true;
     }
 
-    /// Identifies the connection, group and queue. The lower half is left for the offset.
+    /// Returns a hash of the connection, group and queue in the upper 32 bits. The lower bits are left for the
+    /// offset.
     private static long fingerprint(UpdateConsumerOffset commit, ArrivedRequest request) {
         return (long) Objects.hash(request.remote(), commit.group(), commit.topic(), commit.queueId()) << Integer.SIZE;
     }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 final class LockRenewals {
     static final Tunable MIN_KEPT = new Tunable("LockRenewals.MIN_KEPT", 1024, 1);
 
-    /// A queue as one consumer group locks it.
+    /// Identifies a consumer group's lock on a queue.
     record LockKey(String group, QueueKey queue) {}
 
     private final Predicate<LockKey> isLocked;
@@ -30,7 +30,7 @@ final class LockRenewals {
         room = minKept;
     }
 
-    /// A leadership begins: every owner that there is counts as renewed now.
+    /// Called when leadership changes; treats all existing locks as renewed at `nowNanos`.
     void beginAt(long nowNanos) {
         renewedNanos.clear();
         leadingSinceNanos = nowNanos;

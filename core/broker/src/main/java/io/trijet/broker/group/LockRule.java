@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 /// that time (RocketMQ: `ProcessQueue.REBALANCE_LOCK_MAX_LIVE_TIME`), so no other client gets the queue while it may
 /// still be consuming.
 final class LockRule {
-    /// RocketMQ: `RebalanceLockManager.REBALANCE_LOCK_MAX_LIVE_TIME`.
+    /// How long a lock lasts without renewal (RocketMQ: `RebalanceLockManager.REBALANCE_LOCK_MAX_LIVE_TIME`).
     static final long EXPIRY_NANOS = 60_000_000_000L;
 
     enum Verdict {
-        /// It is the client's already: no more than the time changes.
+        /// The client already owns the lock, so only the renewal time changes.
         RENEW,
-        /// Nobody's, or its owner has not asked for too long.
+        /// The lock is free or has expired.
         TAKE,
-        /// Somebody else's.
+        /// Another client owns the lock.
         REFUSE
     }
 

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /// returned only for a group that never consumed the queue, and only if that skips nothing (`StartOffsetRule`,
 /// `GroupStarts`).
 public final class OffsetHandler implements Feature {
-    /// Parts of the shard that the answers are read from and offsets are changed with.
+    /// The shard components used to read and change offsets.
     public record Parts(
             Replication replication,
             ShardLeadership leadership,
@@ -129,8 +129,9 @@ public final class OffsetHandler implements Feature {
         }
     }
 
-    /// A client's own rule is for a new group. Nothing is skipped in a queue that is younger than the group, nor in
-    /// the group's retry topic.
+    /// Responds with the minimum offset if the queue was added after the group started, or belongs to its retry
+    /// topic, so that no message is skipped. Otherwise responds with "not found", and the client applies its own
+    /// start policy.
     private void startIfAdded(String group, QueueKey queue, Exchange exchange) {
         if (queue.topic().equals(Names.retryTopic(group))) {
             exchange.answer(OffsetRequests.response(queues.minOffset(queue)));
@@ -178,7 +179,8 @@ public final class OffsetHandler implements Feature {
         }
     }
 
-    /// True if the exchange is answered, because the offset may count messages that were lost.
+    /// Returns true, after responding, if the commit is discarded because its offset may count messages that were
+    /// lost.
     private boolean isStale(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
         // Consumers commit one-way; a tool may set any offset.
         boolean isBeyondEnd = exchange.request().isOneWay()
@@ -198,7 +200,8 @@ public final class OffsetHandler implements Feature {
         return true;
     }
 
-    /// A tool waits for the response, and sets the offsets of a stopped group without pulling.
+    /// Returns true if the commit appears to come from a tool. A tool waits for the response, and sets the offsets
+    /// of a stopped group without pulling.
     private boolean isFromTool(StaleOffsets.Reader reader, Exchange exchange) {
         return !exchange.request().isOneWay()
                 && exchange.request().fields().get(ProgressForwarder.IF_FURTHER) == null
@@ -206,7 +209,8 @@ public final class OffsetHandler implements Feature {
                 && parts.stale.mayBeTool(reader);
     }
 
-    /// True if the exchange is answered, because the commit is ignored. That is no error, as in RocketMQ.
+    /// Returns true, after responding, if the commit is ignored because its offset may predate a reset. As in
+    /// RocketMQ, the response reports success.
     private boolean precedesReset(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
         var client = exchange.connection().remote();
         if (parts.resets.admitsCommit(client, request.group(), queue, request.queueOffset())) return false;
@@ -214,7 +218,7 @@ public final class OffsetHandler implements Feature {
         return true;
     }
 
-    /// True if the exchange is answered, because a later commit may have overtaken this one.
+    /// Rejects the commit and returns true if a later commit may have overtaken it.
     private boolean isLate(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
         long current = offsets.committed(request.group(), queue).orElse(-1);
         if (lateCommits.admit(request, exchange.request(), current)) return false;
@@ -224,8 +228,8 @@ public final class OffsetHandler implements Feature {
         return true;
     }
 
-    /// True if another node is the leader, or soon will be: a commit here would be lost, and the local state may be
-    /// stale. In that case the exchange has been answered.
+    /// Rejects the request and returns true if another node is the leader, or soon will be. A commit on this node
+    /// would be lost, and the local state may be stale.
     private boolean isForTheLeader(Exchange exchange) {
         boolean isForAnother =
                 replication.leadership() instanceof Leadership.Following && !offsets.answersWithoutLeader();

@@ -83,7 +83,8 @@ public final class OffsetLookups implements Feature {
         else whenCertain(exchange, () -> requests.read(exchange, queue, search));
     }
 
-    /// Answers once the queues have all that was acknowledged when this was asked.
+    /// Runs `answer` once the consume queues contain every message that was acknowledged before the request
+    /// arrived.
     private void whenCertain(Exchange exchange, Runnable answer) {
         leadership.whenCertain(() -> exchange.guard(answer), ConsumerOffsets.whenDeposed(exchange));
     }

@@ -33,8 +33,8 @@ public final class OffsetRequests {
         this.topics = topics;
     }
 
-    /// True on a leader whose own term's first record is safe; else the exchange is answered. Mostly a question
-    /// waits for that before it comes here.
+    /// Returns true if this node is the leader and has committed the first record of its term; otherwise rejects
+    /// the request. Most requests wait for that condition before they reach a handler.
     boolean knowsEnds(Exchange exchange) {
         boolean leads = replication.leadership() instanceof Leadership.Leading;
         if (leads && leadership.isTermSafe()) return true;
@@ -46,7 +46,7 @@ public final class OffsetRequests {
         return false;
     }
 
-    /// True if the queue may be asked about; else the exchange is answered.
+    /// Returns true if the topic and the queue exist; otherwise rejects the request.
     boolean exists(String name, int queueId, Exchange exchange) {
         var topic = topics.find(name);
         if (topic == null) exchange.reject(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + name);

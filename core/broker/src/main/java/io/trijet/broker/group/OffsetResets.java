@@ -28,31 +28,31 @@ import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes operators' resets hold against consumers that still have their old offsets. Owned by the shard's lane.
+/// Enforces operators' offset resets against consumers that still have their old offsets. Owned by the shard's lane.
 ///
-/// A reset is pending in the replicated state until a consumer has pulled from the new offset and committed from
-/// there (or gone on without a commit), or a pop has visited the queue. Meanwhile the leader checks the queue's pulls
-/// and commits with a `ResetGuard`. The guards are not replicated: a new leader starts again from the pending resets.
+/// A reset is pending in the replicated state until a consumer has pulled from the new offset and committed from there
+/// (or advanced without a commit), or a pop has visited the queue. Meanwhile the leader checks the queue's pulls and
+/// commits with a `ResetGuard`. The guards are not replicated: a new leader starts again from the pending resets.
 public final class OffsetResets implements Feature {
-    /// Guards that are checked for expiry each second.
+    /// The maximum number of guards that are checked for expiry each second.
     private static final Tunable MAX_SWEPT = new Tunable("OffsetResets.MAX_SWEPT", 2000, 1);
-    /// Guards may take so much even if the share is used up otherwise.
+    /// The memory that guards may use even if the memory share is exhausted.
     private static final long ASSURED_BYTES = 1 << 20;
-    /// Left for clients that register.
+    /// The part of the memory share that is left free for client registrations.
     private static final long HEADROOM_BYTES = 4 << 20;
 
     private static final PullCheck UNAFFECTED = new PullCheck.Unaffected();
 
-    /// What a reset means for a pull.
+    /// The effect of a reset on a pull request.
     public sealed interface PullCheck {
         record Unaffected() implements PullCheck {}
 
-        /// It is served, and the reader must be notified of the response.
+        /// The pull is served, and `reader` must be notified of the response's next offset.
         record Follows(ResetGuard.Reader reader) implements PullCheck {}
 
         record MoveTo(long queueOffset) implements PullCheck {}
 
-        /// Only the leader can check it.
+        /// Only the leader can check the pull against the reset.
         record NeedsLeader() implements PullCheck {}
 
         record NoRoom(String why) implements PullCheck {}
@@ -84,24 +84,27 @@ public final class OffsetResets implements Feature {
         memory = context.memory().open(MemoryShare.CLIENTS);
     }
 
-    /// The listener gets the group and the queue of each reset that this node logs.
+    /// Registers a listener that receives the group and the queue of each reset that this node logs.
     public void listen(BiConsumer<String, QueueKey> listener) {
         listeners.add(listener);
     }
 
-    /// A reset was proposed: what consumers did after an earlier one proves nothing any more.
+    /// Called after a reset was proposed. Discards the guard of any earlier reset, whose observations no longer
+    /// apply, and notifies the listeners.
     void proposed(String group, QueueKey queue) {
         forget(new OffsetKey(group, queue));
         for (var listener : listeners) listener.accept(group, queue);
     }
 
-    /// Broadcasting consumers do not use the offsets that the broker stores.
+    /// Returns true if the group consumes in broadcasting mode, and so does not use the offsets stored by the
+    /// broker.
     boolean isBroadcasting(String group) {
         var members = memberships.of(group);
         return members != null && members.first().model() == MessageModel.BROADCASTING;
     }
 
-    /// A mirror continues behind its last copy, and commits only to show its progress.
+    /// Returns true for a mirror's group. A mirror resumes after the last message that it copied, and commits
+    /// offsets only to show its progress.
     private static boolean isMirror(String group) {
         return group.startsWith(Names.MIRROR_GROUP_PREFIX);
     }
@@ -120,7 +123,8 @@ public final class OffsetResets implements Feature {
         return new PullCheck.Follows(reader);
     }
 
-    /// No commit shows that a broadcasting consumer has followed, so each connection is moved once.
+    /// Moves each connection of a broadcasting group to the reset offset once, because such consumers send no
+    /// commit that could confirm the reset.
     private PullCheck checkBroadcastPull(Address client, String group, QueueKey queue, ResetGuard guard) {
         if (guard.isConfirmed() || guard.hasMoved(client)) return UNAFFECTED;
         if (!hasRoom()) return new PullCheck.NoRoom(memory.reject());
@@ -131,7 +135,7 @@ public final class OffsetResets implements Feature {
         return new PullCheck.MoveTo(start(group, queue));
     }
 
-    /// False if the commit is to be ignored. The first one that is admitted ends a pending reset.
+    /// Returns false if the commit must be ignored. The first accepted commit ends a pending reset.
     public boolean admitsCommit(Address client, String group, QueueKey queue, long queueOffset) {
         if (!isAffected(group, queue) || isBroadcasting(group)) return true;
         if (isMirror(group)) return end(group, queue);
@@ -145,7 +149,7 @@ public final class OffsetResets implements Feature {
         return true;
     }
 
-    /// The client asks where the group is in the queue.
+    /// Called when a client queries the group's offset in the queue.
     void queried(Address client, String group, QueueKey queue) {
         var guard = isAffected(group, queue) && !isBroadcasting(group) ? guard(group, queue) : null;
         if (guard != null) guard.queried(guard.reader(client, context.clock().nanos()));
@@ -156,7 +160,7 @@ public final class OffsetResets implements Feature {
         return guard == null ? countsSilence : guard.needsPush(countsSilence);
     }
 
-    /// The group's pending resets in the topic. Only the leader knows whether a consumer has fetched.
+    /// Returns the group's pending resets in the topic. Only the leader knows whether a consumer has fetched since.
     List<PendingReset> pending(String group, String topic) {
         return machine.state().pendingResetsOf(group, topic).entrySet().stream()
                 .map(reset -> new PendingReset(
@@ -176,7 +180,8 @@ public final class OffsetResets implements Feature {
         return !groups.config(group).consumeEnabled();
     }
 
-    /// False while the shard waits for an operator to appoint a leader: followers then serve as well as they can.
+    /// Returns false while the shard waits for an operator to appoint a leader. Followers then serve on a
+    /// best-effort basis.
     private boolean isLeaderExpected() {
         return context.config().electsLeaders() || leadership.leader().isPresent();
     }
@@ -190,12 +195,13 @@ public final class OffsetResets implements Feature {
                 && machine.offset(group, queue).isPresent();
     }
 
-    /// Retention may have passed the group's offset.
+    /// Returns the group's offset, or the queue's minimum offset if retention has advanced beyond it.
     private long start(String group, QueueKey queue) {
         return Math.max(machine.offset(group, queue).orElseThrow(), queues.minOffset(queue));
     }
 
-    /// The guard of an affected queue; null on a follower, and if there is no memory for it.
+    /// Returns the guard of a queue that was reset, creating it if needed. Returns null on a follower, or if there
+    /// is no memory for it.
     private @Nullable ResetGuard guard(String group, QueueKey queue) {
         if (!leadership.isHere()) return null;
         return guards.computeIfAbsent(new OffsetKey(group, queue), key -> {
@@ -228,7 +234,8 @@ public final class OffsetResets implements Feature {
         }
     }
 
-    /// A consumer that has followed the reset and left would be rewound again when it returns with its own offset.
+    /// Removes an expired guard, and ends the reset if a consumer has followed it. Otherwise that consumer would be
+    /// rewound again when it returns with its own offset.
     private void expire(OffsetKey key, ResetGuard guard) {
         forget(key);
         if (guard.isFollowed()

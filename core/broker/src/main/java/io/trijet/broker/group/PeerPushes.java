@@ -19,12 +19,13 @@ import io.trijet.shard.request.RequestFrames;
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
 
-/// Passes a push to the node at which its client is connected. Owned by the first shard's lane.
+/// Forwards a push to the node to which its client is connected. Owned by the first shard's lane.
 ///
-/// Below `FeatureLevel.ACCOUNTS`, members take only a tool's two requests for a consumer, and transaction checks
-/// without an addressee.
+/// Below `FeatureLevel.ACCOUNTS`, other nodes accept only `CONSUME_MESSAGE_DIRECTLY`, `GET_CONSUMER_RUNNING_INFO`, and
+/// transaction checks that name no recipient.
 public record PeerPushes(ShardContext context, Forwarder forwarder, FeatureLevel level) {
-    /// Carries the half messages of checks without an addressee. No shard can have this name.
+    /// The network channel for the half messages of transaction checks that name no recipient. No shard can have
+    /// this name.
     static final String CHECKS_CHANNEL = "transaction checks";
 
     /// See `ClientRelay.send`.

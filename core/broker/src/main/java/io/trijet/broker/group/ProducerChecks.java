@@ -55,7 +55,8 @@ public record ProducerChecks(
         }
     }
 
-    /// The sender gets every second check. The others go to a random producer, because this node keeps no turns.
+    /// Chooses a local producer for a transaction check. The original sender gets every second check; the others go
+    /// to a random producer, because this node keeps no round-robin state.
     private Optional<String> chooseLocal(StoredMessage half) {
         var permitted = Set.copyOf(roster.candidates(half).ids().values());
         var ids = clients.locateProducers(HalfMessages.producerGroup(half))

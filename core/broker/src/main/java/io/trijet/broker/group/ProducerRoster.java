@@ -21,11 +21,12 @@ import java.util.stream.Stream;
 /// Written by the first shard's lane; any thread may read. Producers are numbered from 1 in the order in which this
 /// node learned of them, and one that returns gets a new number.
 public final class ProducerRoster {
-    /// The producers that may be asked about a half message: their client ids by number.
+    /// The producers that may receive a transaction check for a half message. `ids` maps their numbers to client
+    /// ids.
     ///
-    /// `sender` is the number of the version 5 client that sent it, if that is among them. `isAnswerable`: one of
-    /// them is known to answer. For a version 5 client that is only known of the sender, because its group is all
-    /// producers of its topic, and the others may have no checker.
+    /// `sender` is the number of the version 5 client that sent the message, if it is a candidate. `isAnswerable`
+    /// is true if some candidate is known to respond to checks. Among version 5 clients only the sender qualifies,
+    /// because its group consists of all producers of its topic, and the others may have no checker.
     public record Candidates(NavigableMap<Long, String> ids, OptionalLong sender, boolean isAnswerable) {}
 
     private record Producer(long number, Client client) {}
@@ -53,12 +54,13 @@ public final class ProducerRoster {
         isComplete = knowsAllNodes;
     }
 
-    /// False while the producers of a live node may be missing.
+    /// Returns false while the producers of some live node may be missing from the roster.
     public boolean isComplete() {
         return isComplete;
     }
 
-    /// Teams may share the name of a group, so only its members that may publish to the topic are candidates.
+    /// Returns the members of the message's producer group that may publish to its topic. Other members are
+    /// excluded because different teams may use the same group name.
     public Candidates candidates(StoredMessage half) {
         var members = byGroup.getOrDefault(HalfMessages.producerGroup(half), List.of());
         var needed = PushPermissions.toDecide(HalfMessages.realTopic(half));

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /// Collects the progress of many groups, one at a time, and yields the lane in between. Owned by the shard's
 /// lane.
 final class ProgressCollector {
-    /// An answer with more queues would not fit a frame.
+    /// The maximum number of queues in a response; more would not fit in a frame.
     static final int MAX_QUEUES = 50_000;
 
     private final ProgressReader reader;
@@ -30,7 +30,7 @@ final class ProgressCollector {
     private final SortedMap<String, List<ConsumeStats>> found = new TreeMap<>();
     private int queues;
 
-    /// `later` runs a step after the lane's other work. `isWanted`: which topics count.
+    /// Creates a collector. `later` runs each step after the lane's other work, and `isWanted` selects the topics.
     ProgressCollector(
             ProgressReader reader,
             ProgressMemory.Reservation memory,
@@ -44,7 +44,8 @@ final class ProgressCollector {
         left = new ArrayDeque<>(groups);
     }
 
-    /// Neither callback is called if the query is rejected for lack of memory.
+    /// Collects the progress of the remaining groups. Neither callback runs if the query is rejected for lack of
+    /// memory.
     void gather(String brokerAddress, Consumer<AllConsumeStats> whenDone, Consumer<Response> whenFailed) {
         var group = left.poll();
         if (group == null) {

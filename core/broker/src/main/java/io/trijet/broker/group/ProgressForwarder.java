@@ -23,13 +23,14 @@ import java.util.function.Consumer;
 /// queried first, so that a consumer that has since committed a higher offset there is not set back. Failed commits are
 /// retried while there is a leader.
 final class ProgressForwarder {
-    /// A field of ours in request 15: an offset that is no further than the leader's is ignored.
+    /// The extension field of `UPDATE_CONSUMER_OFFSET` that makes the leader ignore an offset that does not exceed
+    /// its own.
     static final String IF_FURTHER = "trijetIfFurther";
 
     private static final long AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Tunable MAX_AT_ONCE = new Tunable("ProgressForwarder.MAX_AT_ONCE", 32, 1);
 
-    /// A queue as a consumer group sees it.
+    /// Identifies a consumer group's offset in a queue.
     record OffsetKey(String group, QueueKey queue) {
         Fields.Builder fields() {
             return Fields.builder()
@@ -44,7 +45,7 @@ final class ProgressForwarder {
     private final RequestRouter router;
     private final SequencedMap<OffsetKey, Long> waiting = new LinkedHashMap<>();
     private final Map<OffsetKey, Long> asked = new LinkedHashMap<>();
-    /// How often a leader came or went: what was begun under another is over.
+    /// A counter of leader changes. Callbacks from an earlier round are ignored.
     private int round;
 
     ProgressForwarder(ShardContext context, RequestRouter router, Log log) {
@@ -53,7 +54,7 @@ final class ProgressForwarder {
         this.router = router;
     }
 
-    /// A leader of this term is known.
+    /// Starts forwarding the offsets to the leader of `term`.
     void begin(long term, Map<OffsetKey, Long> offsets) {
         stop();
         waiting.putAll(offsets);
@@ -80,7 +81,8 @@ final class ProgressForwarder {
         });
     }
 
-    /// Each leader begins with a record of its own.
+    /// Waits until the local log has a record of `term`, and then starts forwarding. Every leader appends a record
+    /// at the start of its term.
     private void awaitLeadersLog(int mine, long term) {
         if (log.lastPoint().term() == term) askNext();
         else later(mine, () -> awaitLeadersLog(mine, term));
@@ -140,7 +142,7 @@ final class ProgressForwarder {
         askNext();
     }
 
-    /// Keeps its place among those that are asked until then.
+    /// Retries an offset after a delay, during which it still counts as in flight.
     private void again(OffsetKey key) {
         later(round, () -> {
             var offset = asked.get(key);

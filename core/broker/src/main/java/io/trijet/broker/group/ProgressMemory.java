@@ -11,9 +11,10 @@ import io.trijet.shard.request.RequestMemory;
 /// Counts the queries for consumer progress in the share `REQUESTS`. One can take tens of megabytes, which it keeps
 /// while it yields the lane or waits for offsets to be committed. Owned by the shard's lane.
 final class ProgressMemory {
-    /// The queries of all shards may hold this part of the heap even if the share is full: resets begin with one.
+    /// The heap size divided by this value is available to the queries of all shards even if the memory share is
+    /// full, because an offset reset starts with such a query.
     private static final int ASSURED_DIVISOR = 16;
-    /// A query leaves this part of its size free, for sends and smaller queries.
+    /// A query must leave its size divided by this value free in the memory share, for sends and smaller queries.
     private static final int SPARE_DIVISOR = 4;
 
     private final ShardContext context;
@@ -47,7 +48,7 @@ final class ProgressMemory {
             account.reserve(heldBytes);
         }
 
-        /// Returns false, and rejects the query as busy, if there is no room.
+        /// Reserves more memory. If there is no room, rejects the query as busy and returns false.
         boolean growOrReject(long bytes) {
             if (account.heldBytes() + bytes > assuredBytes()
                     && !account.hasRoom(bytes + (heldBytes + bytes) / SPARE_DIVISOR)) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// Computes the progress of consumer groups in the queues of one shard, in messages and in time. Owned by the shard's
 /// lane; read-only.
 final class ProgressReader {
-    /// The objects for one queue, and its JSON without the names.
+    /// The estimated heap size of one queue's progress objects. `QUEUE_JSON_BYTES` adds their JSON, excluding
+    /// names.
     private static final int QUEUE_BYTES = 140;
 
     private static final int QUEUE_JSON_BYTES = 140;
@@ -43,7 +44,7 @@ final class ProgressReader {
         times = sources.times();
     }
 
-    /// What the group subscribes to now or has consumed.
+    /// Returns the topics that the group subscribes to or has consumed.
     SortedSet<String> topicsOf(String group) {
         var found = new TreeSet<>(sources.memberships().subscriptions(group).keySet());
         for (var queue : sources.machine().state().offsetsOf(group).keySet()) found.add(queue.topic());
@@ -51,8 +52,8 @@ final class ProgressReader {
         return found;
     }
 
-    /// The group's progress in these topics. One that a running group no longer subscribes to does not count:
-    /// nobody will ever consume the rest.
+    /// Returns the group's progress in the given topics. A topic that a running group no longer subscribes to is
+    /// omitted, because its backlog will never be consumed.
     ConsumeStats progress(String group, Collection<String> names) throws IOException {
         var table = new TreeMap<MessageQueue, ConsumeStats.Progress>();
         double tps = 0;
@@ -65,7 +66,7 @@ final class ProgressReader {
         return new ConsumeStats(table, tps);
     }
 
-    /// The heap that `progress` takes, with two copies of its JSON.
+    /// Estimates the heap size of the result of `progress`, including two copies of its JSON.
     long heapBytes(Collection<String> names) {
         long bytes = 0;
         for (var name : names) {
@@ -75,7 +76,7 @@ final class ProgressReader {
         return bytes;
     }
 
-    /// The same for one topic. `times` takes about as much.
+    /// Estimates the heap size of one topic's progress. The result of `times` is about as large.
     long heapBytes(String topic, int queueCount) {
         long jsonBytes =
                 (long) QUEUE_JSON_BYTES + topic.length() + context.name().length();
@@ -95,7 +96,7 @@ final class ProgressReader {
             long consumed = consumed(group, queue);
             // Popped messages count as consumed once they are acknowledged.
             var popped = new UnacknowledgedMessages(sources.machine().state(), group, queue);
-            // The index is asked without reading where nothing was consumed or the message has expired.
+            // No message is read if nothing was consumed or the message has expired.
             long lastTimestamp = consumed > 0 ? times.at(queue, consumed - 1).orElse(0) : 0;
             table.put(
                     new MessageQueue(topic.name(), context.name(), queueId),
@@ -110,7 +111,8 @@ final class ProgressReader {
         }
     }
 
-    /// A retried message of an ordered group is shown in its queue, because it blocks those behind it.
+    /// Returns the number of retried messages that are reported under the retry topic instead of their own queue.
+    /// Those of an ordered group stay in their queue, because they block later messages.
     private ShownRetries shownRetries(String group, QueueKey queue) {
         var retryTopic = sources.topics().find(Names.retryTopic(group));
         if (retryTopic == null || retryTopic.readQueues() == 0) return ShownRetries.NONE;
@@ -120,8 +122,9 @@ final class ProgressReader {
         return shown.equals(ShownRetries.NONE) || sources.groups().config(group).orderly() ? ShownRetries.NONE : shown;
     }
 
-    /// The retried messages of a topic's queue, if the group has finished a message behind the oldest unacknowledged
-    /// one. Otherwise its offset is an exact position, and a queue in which everything fails keeps its lag.
+    /// Returns the number of retried messages in the queue if the group has finished a message after the oldest
+    /// unacknowledged one. Otherwise returns 0: the group's offset is then exact, and a queue in which every
+    /// message fails still shows its lag.
     private long overtaken(String group, QueueKey queue) {
         var popped = sources.machine().state().deliveries(group, queue);
         if (popped.retriedCount() == 0 || Names.isRetryTopic(queue.topic())) return 0;
@@ -138,12 +141,12 @@ final class ProgressReader {
         return count;
     }
 
-    /// A group that never consumed the queue has all of it before it.
+    /// Returns the group's committed offset, or the queue's minimum offset if the group has never consumed it.
     private long consumed(String group, QueueKey queue) {
         return offsets.committed(group, queue).orElseGet(() -> queues.minOffset(queue));
     }
 
-    /// How far behind in time the group is in the topic. -1 is the time of a message that is not there.
+    /// Returns the group's time lag in each queue of the topic. The timestamp of a missing message is -1.
     ConsumeTimes times(String group, TopicConfig topic) throws IOException {
         var spans = new TreeMap<MessageQueue, ConsumeTimes.Span>();
         for (int queueId = 0; queueId < topic.writeQueues(); queueId++) {

@@ -34,7 +34,8 @@ public final class PushPermissions {
         this.access = access;
     }
 
-    /// What the addressee of a push needs. For a reply that is only a valid user, as for sending one.
+    /// Returns the permissions needed to receive the push. Receiving a reply, like sending one, needs only a valid
+    /// user.
     static List<RequiredAccess> toReceive(PushToClient call) {
         var push = call.push();
         return switch (push.code()) {
@@ -45,35 +46,37 @@ public final class PushPermissions {
         };
     }
 
-    /// For a transaction check: what ending the transaction needs.
+    /// Returns the permissions needed to receive a transaction check, which are those for ending the transaction.
     static List<RequiredAccess> toDecide(String topic) {
         return List.of(toTopic(topic, PUB));
     }
 
-    /// For a notification or a query that concerns a consumer group: what joining it needs.
+    /// Returns the permissions needed to receive a notification or query about a consumer group, which are those
+    /// for joining it.
     static List<RequiredAccess> toJoin(String group) {
         return List.of(toGroup(group, SUB));
     }
 
-    /// For a message that a tool resends: what consuming it needs. A group's own dead letter needs no more than its
-    /// retries did.
+    /// Returns the permissions needed to receive a message that a tool resends, which are those for consuming it. A
+    /// group's own dead letter, like its retries, needs only access to the group.
     private static List<RequiredAccess> toConsume(String group, MemorySegment message) {
         var topic = MessageFinder.realTopic(message);
         return topic.equals(Names.deadLetterTopic(group)) ? toJoin(group) : toBoth(group, topic, SUB);
     }
 
-    /// The client with the signer of this heartbeat.
+    /// Returns the client together with the user who signed the heartbeat.
     Client identified(Client client, ArrivedRequest heartbeat) {
         return client.signedBy(access.signer(heartbeat));
     }
 
-    /// True for a client of a node that does not report its user, while this node is enforcing.
+    /// Returns true if this node enforces access control, but the client's node has not reported the client's user.
     boolean isUnverified(Client client) {
         return client.signer().isEmpty() && access.isEnforcing();
     }
 
-    /// The registrations that have the permissions. Without any, those whose nodes do not report their users, unless
-    /// the client is denied elsewhere: during an upgrade the only producer may be there. Its own node then decides.
+    /// Returns the registrations that have the needed permissions. If there are none, returns those whose nodes do
+    /// not report users, except for clients that are denied elsewhere. During an upgrade the only producer may be
+    /// on such a node, which then makes the decision.
     <T> List<T> candidates(List<T> registrations, Function<T, Client> clientOf, List<RequiredAccess> needed) {
         var permitted = new ArrayList<T>();
         var deniedIds = new HashSet<String>();
@@ -92,7 +95,7 @@ public final class PushPermissions {
         return rejection(client, needed).isEmpty();
     }
 
-    /// Why the client may not get the push.
+    /// Returns the reason why the client may not receive the push, or empty if it may.
     Optional<String> rejection(Client client, List<RequiredAccess> needed) {
         if (isUnverified(client)) return Optional.of("its user is unknown");
         return client.signer().flatMap(signer -> access.rejection(signer, needed, client.address()));

@@ -40,15 +40,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Queue locks for ordered consumption, one client per queue (RocketMQ: `RebalanceLockManager`).
 ///
-/// A lock's owner is broker state and is safe before the lock is granted; the time of its last renewal is known only to
-/// the leader. A new leader treats every lock as renewed at the start of its leadership, so that the queue of a live
-/// owner is not reassigned. Owned by the shard's lane.
+/// A lock's owner is broker state and is committed before the lock is granted; the time of its last renewal is known
+/// only to the leader. A new leader treats every lock as renewed at the start of its leadership, so that the queue of a
+/// live owner is not reassigned. Owned by the shard's lane.
 public final class QueueLocks implements Feature {
-    /// A client closes its connection if it gets no response within a second, so after this time it is sent the
-    /// locks that are certain.
+    /// How long to wait for new locks to commit before responding with only those that the client already holds. A
+    /// client closes its connection if it gets no response within a second.
     static final long PATIENCE_NANOS = 700_000_000L;
 
-    /// Queues that one request may name.
+    /// The maximum number of queues in one request.
     static final int MAX_AT_ONCE = 1024;
 
     /// Parts of the shard that locks depend on and are stored with.
@@ -67,7 +67,7 @@ public final class QueueLocks implements Feature {
     private final ShardLeadership leadership;
     private final Clock clock;
     private final LockRenewals renewals;
-    /// Owners whose record is not safe yet, by the number of the proposal.
+    /// The locks whose records are not committed yet, each with the number of its proposal.
     private final Map<LockKey, Long> unsafe = new HashMap<>();
     private long foundEnd;
     private long proposals;
@@ -107,7 +107,7 @@ public final class QueueLocks implements Feature {
         var asked = request.queues();
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(asked))) return;
         if (!leadership.isHere()) {
-            // Only the leader knows when an owner last asked.
+            // Only the leader knows when a lock was last renewed.
             exchange.answer(leadership.notLeader());
             return;
         }
@@ -123,7 +123,7 @@ public final class QueueLocks implements Feature {
         return NameRules.clientIdFault(asked.clientId());
     }
 
-    /// This node surely leads: nobody else has given these queues away.
+    /// Locks the queues. Called once leadership is confirmed, so no other node can have granted them.
     private void lockHere(QueueLockRequest asked, Exchange exchange) {
         if (!leadership.isHere()) {
             exchange.abandon("leadership is being transferred");
@@ -146,7 +146,7 @@ public final class QueueLocks implements Feature {
         }
         renew(asked.group(), held);
         if (parts.appender.isStalled()) {
-            // A proposal outlives its response, so nothing else limits those of a client that keeps asking.
+            // Propose nothing: proposals outlive their responses, so a retrying client would pile them up.
             exchange.answer(locked(held));
             return;
         }
@@ -161,7 +161,8 @@ public final class QueueLocks implements Feature {
         return "the maximum of " + maxLocks() + " locked queues is reached: max-queue-locks";
     }
 
-    /// Only a queue that nobody owned needs room.
+    /// Returns the wanted queues that fit within the lock count and memory limits. Only a queue without an owner
+    /// needs room.
     private List<MessageQueue> whatFits(QueueLockRequest asked, List<MessageQueue> wanted) {
         int room = maxLocks() - machine.state().lockCount();
         long freeBytes = machine.admission().freeBytes();
@@ -216,7 +217,7 @@ public final class QueueLocks implements Feature {
         }
     }
 
-    /// A lost unlock costs the next owner a wait for the expiry and no more, so nobody waits for it to be safe.
+    /// Releases locks without waiting for the commit: a lost unlock only makes the next owner wait for the expiry.
     private void unlock(ConsumerRequest.UnlockQueues request, Exchange exchange) {
         var asked = request.queues();
         if (exchange.rejectIfPresent(ResponseCode.INVALID_PARAMETER, fault(asked))) return;
@@ -239,7 +240,7 @@ public final class QueueLocks implements Feature {
         exchange.answer(Response.ok());
     }
 
-    /// Whether a member of the consumer group has a queue here that is its own (RocketMQ: `isLockAllExpired`).
+    /// Returns true if a member of the group holds an unexpired lock on this shard (RocketMQ: `isLockAllExpired`).
     public boolean isConsumedInOrder(String group) {
         for (var queue : machine.state().lockedQueues(group))
             if (sinceRenewalNanos(new LockKey(group, queue)) < LockRule.EXPIRY_NANOS) return true;
@@ -270,7 +271,8 @@ public final class QueueLocks implements Feature {
         return clock.nanos() - renewals.lastNanos(key);
     }
 
-    /// Keeps the catalog's names instead of the request's, so that an entry's size does not depend on their length.
+    /// Renews the locks. The entries share the catalog's name strings, so their size does not depend on name
+    /// length.
     private void renew(String group, List<MessageQueue> queues) {
         long now = clock.nanos();
         var known = parts.catalog.get().group(group);

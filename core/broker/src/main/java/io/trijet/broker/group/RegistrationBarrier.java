@@ -29,7 +29,7 @@ public final class RegistrationBarrier {
         patienceNanos = context.config().limits().get(Limit.SEND_PARKING);
     }
 
-    /// True while an answer would lack what another live node may know.
+    /// Returns true while the registrations of another live node may be missing.
     public boolean areMissing() {
         return context.config().electsLeaders() && !memberships.isComplete();
     }

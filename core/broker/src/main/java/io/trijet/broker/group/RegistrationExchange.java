@@ -35,7 +35,7 @@ public final class RegistrationExchange implements Feature {
     /// How long a node that has just started waits for nodes from which it has received nothing.
     private static final long PATIENCE_NANOS = 2_000_000_000L;
 
-    /// Reports of another node, as far as they have come.
+    /// The state of the reports received from another node.
     private static final class Peer {
         long boot;
         long sequence;
@@ -44,7 +44,7 @@ public final class RegistrationExchange implements Feature {
         boolean hasAsked;
         long comingSequence = -1;
         int nextPart;
-        /// Some of its clients were not copied for lack of memory.
+        /// Whether some of the peer's clients were dropped for lack of memory.
         boolean isTruncated;
 
         final Map<String, Client> coming = new LinkedHashMap<>();
@@ -83,7 +83,7 @@ public final class RegistrationExchange implements Feature {
         return !peers.isEmpty() || context.config().electsLeaders();
     }
 
-    /// Nodes come and leave.
+    /// Updates `peers` to match the cluster's current members.
     private void meet() {
         var others = new TreeSet<NodeId>();
         for (var member : context.config().members())
@@ -128,7 +128,7 @@ public final class RegistrationExchange implements Feature {
         context.after(BEAT_NANOS, this::beat);
     }
 
-    /// Whether all that can be known is known.
+    /// Publishes whether the registrations of all live nodes have been received.
     private void judge() {
         boolean isYoung = context.clock().nanos() - startedNanos < PATIENCE_NANOS;
         boolean complete = peers.entrySet().stream().noneMatch(entry -> {
@@ -136,7 +136,7 @@ public final class RegistrationExchange implements Feature {
             boolean isMissed = state == MemberHealth.State.ALIVE || (isYoung && state != MemberHealth.State.DOWN);
             return isMissed && !entry.getValue().isWhole;
         });
-        // The members that this pass has learned of are published at its end, and other lanes must see them first.
+        // Deferred, because new members are published at the end of this pass and other lanes must see them first.
         context.lane().defer(() -> memberships.complete(complete));
     }
 
@@ -176,7 +176,7 @@ public final class RegistrationExchange implements Feature {
         }
         if (news.part() != peer.nextPart || news.sequence() != peer.comingSequence) return;
         peer.nextPart++;
-        // The rest is on its way: asking again would get everything twice.
+        // More parts are in flight; another request would fetch everything twice.
         if (peer.nextPart < news.parts()) peer.askedNanos = context.clock().nanos();
         for (var entry : news.entries())
             if (entry.client().isPresent() && fits(peer))

@@ -21,17 +21,17 @@ import java.util.Optional;
 /// state. Earlier versions ignore a client's `user` and `secretId`, and do not send them.
 record RegistrationMessage(Kind kind, long boot, long sequence, int part, int parts, List<Entry> entries) {
     enum Kind {
-        /// How far the sender has come.
+        /// Announces the sender's current sequence number.
         HEAD,
         /// Requests the full state.
         ASK,
-        /// One part of everything.
+        /// Carries one part of the full state.
         WHOLE,
-        /// What changed since the sequence before.
+        /// Carries the changes since the previous sequence number.
         CHANGE
     }
 
-    /// A registration by the name of its connection; without a client it is gone.
+    /// A registration, identified by the name of its connection. An empty `client` means that it was removed.
     record Entry(String connection, Optional<Client> client) {}
 
     RegistrationMessage {
@@ -55,7 +55,7 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
                 .build());
     }
 
-    /// Empty for bytes that are no news.
+    /// Decodes a message; returns empty if it is malformed.
     static Optional<RegistrationMessage> decode(MemorySegment bytes) {
         try {
             var object = Json.readObject(bytes);
@@ -73,7 +73,7 @@ record RegistrationMessage(Kind kind, long boot, long sequence, int part, int pa
         }
     }
 
-    /// About what an entry takes in a message.
+    /// Returns the approximate encoded size of an entry.
     static int size(Entry entry) {
         return Json.write(toJson(entry)).length();
     }

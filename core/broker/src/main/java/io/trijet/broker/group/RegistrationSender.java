@@ -28,20 +28,23 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the first shard's lane. One step encodes one message. Changes wait while a full state is being sent,
 /// because its receiver could not apply them yet.
 final class RegistrationSender {
-    /// A message ends with the client that takes it past this size.
+    /// The target size of a message. The entry that reaches this size is the message's last.
     private static final Tunable PART_BYTES = new Tunable("RegistrationSender.PART_BYTES", 64 << 10, 1);
-    /// A client that by itself exceeds the limit for a JSON text is not propagated.
+    /// The maximum size of one client's entry. A larger one is not propagated, because of the size limit for JSON
+    /// texts.
     private static final int MAX_ENTRY_BYTES = 3 << 20;
 
     private final ShardContext context;
     private final ClientRegistry registry;
     private final Set<NodeId> peers;
     private final long boot;
-    /// Clients of version 5 may share an address: each has a number, too.
+    /// The unique name of each connection: its address and a serial number, because version 5 clients may share an
+    /// address.
     private final Map<Connection, String> names = new LinkedHashMap<>();
 
     private final SequencedMap<String, Optional<Client>> changes = new LinkedHashMap<>();
-    /// The nodes that wait for the full state. The first is getting it while `unsent` is not empty.
+    /// The nodes that have requested the full state. It is being sent to the first of them while `unsent` is not
+    /// empty.
     private final SequencedSet<NodeId> askers = new LinkedHashSet<>();
 
     private final SequencedMap<String, Optional<Client>> unsent = new LinkedHashMap<>();
@@ -50,7 +53,7 @@ final class RegistrationSender {
     private long named;
     private boolean isStepDue;
 
-    /// `peers` is a view of the other nodes.
+    /// Creates a sender. `peers` is a live view of the set of other nodes.
     RegistrationSender(ShardContext context, ClientRegistry registry, Set<NodeId> peers) {
         this.context = context;
         this.registry = registry;
@@ -98,14 +101,16 @@ final class RegistrationSender {
         for (var peer : peers) send(peer, message);
     }
 
-    /// It may include changes that are yet to be sent: applying one twice does no harm.
+    /// Starts sending the full state. It may include changes that are still to be sent, because changes are
+    /// idempotent.
     private void beginFullState() {
         names.forEach((connection, name) -> unsent.put(name, Optional.ofNullable(registry.client(connection))));
         nextPart = 0;
         sendPart();
     }
 
-    /// Receivers of all versions use the number of parts only to recognize the last one.
+    /// Sends the next part of the full state. The part count need not be exact, because receivers of all versions
+    /// use it only to recognize the last part.
     private void sendPart() {
         var entries = takePart(unsent);
         int part = nextPart++;

@@ -64,8 +64,9 @@ public final class RelayedRequests implements Feature {
         send(new PushToClient(request.clientId(), request.group(), push), exchange, exchange::answer);
     }
 
-    /// The node that is asked finds the message and checks the tool's permission for it, because the consumer's node
-    /// may have no replica of that shard. A forwarded request has the message as its body (see `PeerPushes`).
+    /// Makes a consumer process a stored message. The node that receives the request looks the message up and
+    /// checks the tool's permission, because the consumer's node may have no replica of that shard. A forwarded
+    /// request carries the message as its body (see `PeerPushes`).
     private void consumeDirectly(AdminRequest.ConsumeDirectly request, Exchange exchange) {
         var arrived = exchange.request();
         if (arrived.isForwarded()) consume(request, arrived.body(), exchange);
@@ -95,7 +96,7 @@ public final class RelayedRequests implements Feature {
         send(new PushToClient(request.clientId().orElse(""), request.group(), push), exchange, exchange::answer);
     }
 
-    /// Asks every consumer of the group; those that do not answer in time are left out.
+    /// Queries the status of every consumer of the group, omitting those that do not respond in time.
     private void status(AdminRequest.ConsumerStatusOf request, Exchange exchange) {
         var ids = relay.consumersOf(request.group()).stream()
                 .map(ClientLocation::client)
@@ -115,12 +116,13 @@ public final class RelayedRequests implements Feature {
             send(new PushToClient(id, request.group(), push), exchange, answer -> gathering.heard(id, answer));
     }
 
-    /// RocketMQ's tools put the client's id into the field of its address.
+    /// Returns true if the client has this id or address. RocketMQ's tools put the client id into the address
+    /// field.
     private static boolean isCalled(Client client, String idOrAddress) {
         return client.id().equals(idOrAddress) || client.address().toString().equals(idOrAddress);
     }
 
-    /// Answers of several clients to one request, collected until all have come.
+    /// Collects the responses of several clients, and responds to the request once all have arrived.
     private static final class Gathering {
         private final SortedMap<String, SortedMap<MessageQueue, Long>> known = new TreeMap<>();
         private final Exchange exchange;
@@ -137,13 +139,13 @@ public final class RelayedRequests implements Feature {
                     known.put(client, ConsumerStatus.readOne(Json.read(answer.body())));
                 }
             } catch (MalformedJsonException _) {
-                // As if it had not answered.
+                // Treat a malformed response as missing.
             }
             if (--missing == 0) exchange.answer(Response.ok(new ConsumerStatus(known).encode()));
         }
     }
 
-    /// The second half of a request/reply pair: it goes to the client that asked, by its id.
+    /// Delivers the reply of a request/reply pair to the requesting client, identified by its id.
     private void reply(Request.SendReply request, Exchange exchange) {
         var message = request.message();
         var clientId = message.properties().get(PropertyNames.REPLY_TO_CLIENT).orElse("");

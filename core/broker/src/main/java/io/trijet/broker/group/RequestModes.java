@@ -37,7 +37,8 @@ public final class RequestModes {
         return RequestMode.POP.name().equals(mode);
     }
 
-    /// Any name can be set to pull, which removes an entry that an earlier version accepted.
+    /// Sets a group's request mode for a topic. Pull mode is accepted even for an invalid name, so that an entry
+    /// written by an earlier version can be removed.
     void set(RequestModeSetting setting, Exchange exchange) {
         var key = key(setting.group(), setting.topic());
         var tooEarly = level.rejection(FeatureLevel.POP, "POP consumers");
@@ -51,7 +52,7 @@ public final class RequestModes {
                     new StateChange.KeyValuePut(NAMESPACE, key, setting.mode().name()), exchange, Response.ok());
     }
 
-    /// Names never contain a space.
+    /// Returns the table key, which is unambiguous because names never contain a space.
     private static String key(String group, String topic) {
         return group + " " + topic;
     }

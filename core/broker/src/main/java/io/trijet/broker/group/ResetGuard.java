@@ -8,46 +8,51 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Decides which pulls and commits of one queue follow from its reset, and which carry an offset from before it.
+/// Decides which pulls and commits of one queue result from its reset, and which carry an offset from before it.
 ///
-/// No request says so, so the guard tracks what each connection was given since the reset. Forgetting that makes a
-/// consumer repeat messages from the group's offset on, and never undoes the reset. Owned by the shard's lane.
+/// Requests do not carry this information, so the guard tracks the offsets returned to each connection since the reset.
+/// Losing that state makes a consumer repeat messages from the group's offset on, but never undoes the reset. Owned by
+/// the shard's lane.
 public final class ResetGuard {
     static final int MAX_READERS = 6;
     static final int READER_BYTES = 160;
-    /// With its readers, its key and its entry in a map, without the names.
+    /// The estimated heap size of a guard with its readers, key and map entry, excluding names.
     static final int BYTES = 416 + READER_BYTES * MAX_READERS;
-    /// A lite pull consumer that polls has replaced its old offset after two commit intervals of 5 s.
+    /// How long a reader must pull before it counts as settled. A lite pull consumer that polls replaces its old
+    /// offset within two commit intervals of 5 s.
     private static final long SETTLE_NANOS = Duration.ofSeconds(30).toNanos();
-    /// Go clients and older Java clients commit their old offset for 10 s after they were moved.
+    /// The grace period for old commits after a consumer was moved. Go clients and older Java clients keep
+    /// committing their old offset for 10 s.
     private static final long MOVE_NANOS = Duration.ofSeconds(15).toNanos();
-    /// A queue's previous owner has given it up after this time: clients rebalance every 20 s.
+    /// The time within which a queue's previous owner releases it; clients rebalance every 20 s.
     private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final long IDLE_NANOS = Duration.ofMinutes(5).toNanos();
     private static final long NONE = -1;
 
-    /// What one connection has done since the reset.
+    /// The pulls and commits of one connection since the reset.
     public final class Reader {
         private final Address client;
-        /// The range of offsets that it has read, with both ends; empty before its first admitted pull.
+        /// The start of the inclusive range `[from, to]` of offsets that the reader has pulled. The range is empty
+        /// before its first accepted pull.
         private long from = Long.MAX_VALUE;
 
         private long to = NONE;
         private long firstPullNanos;
         private boolean isSettled;
-        /// It has shown that it no longer stores an old offset.
+        /// Whether the reader has shown that it no longer holds an offset from before the reset.
         private boolean isCurrent;
 
         private long ignoredOffset = NONE;
-        /// Its last ignored commit would undo a rewind, so its silence afterwards is no sign of progress.
+        /// Whether the reader's last ignored commit would undo a rewind, so that a lack of further commits does not
+        /// indicate progress.
         private boolean hasStalled;
 
         private Reader(Address client) {
             this.client = client;
         }
 
-        /// Its pull is answered with this offset to continue at.
+        /// Records the next offset that a pull response returned to this reader.
         public void gave(long nextOffset) {
             to = Math.max(to, nextOffset);
             givenTo = Math.max(givenTo, nextOffset);
@@ -61,12 +66,15 @@ public final class ResetGuard {
             return from <= offset && offset <= to;
         }
 
-        /// It repeats an ignored commit although it has fetched beyond it, so its application does not poll.
+        /// Returns true if the reader repeats an ignored commit although it has fetched beyond that offset, which
+        /// means that its application is not polling.
         private boolean isStalledAt(long offset) {
             return isSettled && offset == ignoredOffset && offset < to;
         }
 
-        /// After a rewind the old offset is soon among those that were read again. It only grows, and not from below.
+        /// Returns true if committing `offset` proves consumption since the reset. Having pulled the offset is not
+        /// enough, because after a rewind the old offset is soon pulled again. But an old offset never decreases,
+        /// and never enters the pulled range from below.
         private boolean provesProgress(long offset) {
             boolean hasJumped = ignoredOffset != NONE && (ignoredOffset < from || offset < ignoredOffset);
             return hasRead(offset) && (isCurrent || hasJumped);
@@ -74,25 +82,25 @@ public final class ResetGuard {
     }
 
     private final long target;
-    /// The least recently active first.
+    /// The tracked readers, least recently active first.
     private final List<Reader> readers = new ArrayList<>(1);
 
-    /// The connections of a broadcasting group that were moved.
+    /// The connections of a broadcasting group that were moved to the reset offset.
     private final Set<Address> moved = new HashSet<>();
 
-    /// The range of offsets that all readers together have read, also those that were forgotten.
+    /// The start of the range of offsets that any reader has pulled, including evicted readers.
     private long givenFrom = NONE;
 
     private long givenTo = NONE;
-    /// A pull has asked for the new offset, or a broadcasting consumer was moved there.
+    /// Whether a pull has requested the reset offset, or a broadcasting consumer was moved there.
     private boolean isFollowed;
 
     private boolean isAnnounced;
     private long announcedNanos;
-    /// An old offset was committed well after the last announcement.
+    /// Whether a consumer committed an old offset well after it was last notified of the reset.
     private boolean isDisregarded;
 
-    /// The time of the first admitted pull, or of a later commit of an offset that no reader was given.
+    /// The time of the first accepted pull, or of a later commit of an offset that no reader has pulled.
     private long unopposedSinceNanos;
 
     private boolean isConfirmed;
@@ -103,7 +111,8 @@ public final class ResetGuard {
         expiryNanos = nowNanos + IDLE_NANOS;
     }
 
-    /// The reader of the connection from which a request has just come.
+    /// Returns the reader for a request's connection, creating it if needed, and marks it as the most recently
+    /// active.
     Reader reader(Address client, long nowNanos) {
         if (!isConfirmed) expiryNanos = nowNanos + IDLE_NANOS;
         var reader = readers.stream()
@@ -115,13 +124,15 @@ public final class ResetGuard {
         return reader;
     }
 
-    /// A client asks for the group's offset when it takes a queue, and stores no other.
+    /// Called when the reader queries the group's offset. A client does so when it is assigned a queue, and then
+    /// holds no other offset.
     void queried(Reader reader) {
         reader.isCurrent = true;
     }
 
-    /// False if the reader must be moved to `start`, where the group is now. The first pull is moved even if it asks
-    /// for that offset, so that its client drops what it has cached. A reader that has followed the reset may seek.
+    /// Returns false if the reader must be moved to `start`, the group's current offset. The first pull is moved
+    /// even if it requests that offset, so that the client drops its cached messages. A reader that has followed
+    /// the reset may seek.
     boolean admitsPull(Reader reader, long offset, long start, long nowNanos) {
         if (!reader.hasPulled()) {
             boolean isAtStart = offset == start || (target <= offset && offset < start);
@@ -142,8 +153,8 @@ public final class ResetGuard {
         return true;
     }
 
-    /// Whether the offset results from consuming since the reset. Once a reader has settled, its commits may come on
-    /// any connection.
+    /// Returns true if the committed offset results from consuming since the reset. Once a reader has settled, its
+    /// commits may arrive on any connection.
     boolean admitsCommit(Reader reader, long offset, long start, long nowNanos) {
         if (offset == start) {
             reader.isCurrent = true;
@@ -178,8 +189,8 @@ public final class ResetGuard {
         return givenFrom <= offset && offset <= givenTo;
     }
 
-    /// Whether the group advances although no commit proves it: it stores its offsets elsewhere, or its connections
-    /// are too short to settle.
+    /// Returns true if the group is advancing although no commit proves it, because it stores its offsets elsewhere
+    /// or its connections are too short-lived to settle.
     boolean advancesUnopposed(Reader reader, long nowNanos) {
         return givenTo > givenFrom
                 && readers.stream().noneMatch(each -> each.hasStalled)
@@ -191,7 +202,8 @@ public final class ResetGuard {
         return moved.contains(client);
     }
 
-    /// A broadcasting consumer is moved. The guard expires a minute after the first one.
+    /// Records that a broadcasting consumer was moved to the reset offset. The guard expires a minute after the
+    /// first move.
     void move(Address client, long nowNanos) {
         if (moved.isEmpty()) expiryNanos = nowNanos + LINGER_NANOS;
         moved.add(client);
@@ -206,7 +218,8 @@ public final class ResetGuard {
         return isFollowed;
     }
 
-    /// The reset is no longer pending. The guard lingers for a consumer that is losing the queue in a rebalance.
+    /// Marks the reset as no longer pending. The guard remains for a while, to check a consumer that is losing the
+    /// queue in a rebalance.
     void confirm(long nowNanos) {
         isConfirmed = true;
         expiryNanos = nowNanos + LINGER_NANOS;
@@ -224,8 +237,8 @@ public final class ResetGuard {
         return readers.stream().anyMatch(Reader::hasPulled);
     }
 
-    /// Whether responses to pulls have failed to move the consumer. With `countsSilence`, no old commit is needed as
-    /// evidence.
+    /// Returns true if pull responses have failed to move the consumer, so that the reset must be pushed. With
+    /// `countsSilence`, the absence of pulls suffices, even without a commit of an old offset.
     boolean needsPush(boolean countsSilence) {
         return (countsSilence && !isAnnounced) || isDisregarded;
     }

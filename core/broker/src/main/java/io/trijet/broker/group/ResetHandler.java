@@ -27,11 +27,11 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Resets a group's offsets for an operator: each queue's offset is logged, and `OffsetResets` makes it hold. Owned by
+/// Resets a group's offsets for an operator: each queue's offset is logged, and `OffsetResets` enforces it. Owned by
 /// the shard's lane.
 public final class ResetHandler implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(ResetHandler.class);
-    /// As a timestamp of request 222: the end of the queue.
+    /// The timestamp that denotes the end of the queue in a reset request (222).
     private static final long END = -1;
 
     private final ShardContext context;

@@ -27,9 +27,10 @@ import java.util.TreeMap;
 /// Each push suspends its client for 10 s, so it is the last resort, goes only to a locked queue's owner, and is
 /// repeated at growing intervals. It rewinds no committed progress, because the first commit ends a reset.
 public final class ResetPushes implements Feature {
-    /// A consumer that can pull has done so after this time.
+    /// The interval between checks, within which any consumer that can pull will have done so.
     private static final int CHECK_SECONDS = 10;
-    /// A client handles the pushes of several broker names one after the other.
+    /// The delay before a push is first repeated. It allows for a client that handles the pushes of several broker
+    /// names sequentially.
     private static final int FIRST_REPEAT_SECONDS = 40;
 
     private static final int MAX_REPEAT_SECONDS = 640;
@@ -47,7 +48,7 @@ public final class ResetPushes implements Feature {
     private final SharedMemberships memberships;
     private final OffsetResets resets;
     private final ClientOutbox outbox;
-    /// Only for groups with pending resets and registered push consumers.
+    /// The schedule of each group that has pending resets and registered push consumers.
     private Map<String, Schedule> schedules = new HashMap<>();
 
     public ResetPushes(
@@ -80,7 +81,8 @@ public final class ResetPushes implements Feature {
         }
     }
 
-    /// A paused group's consumers are moved by their first pull after the pause.
+    /// Returns true if the group has push consumers in clustering mode and is not paused. A paused group's
+    /// consumers are moved by their first pull after the pause.
     private boolean takesPushes(String group) {
         var members = memberships.of(group);
         return members != null
@@ -89,7 +91,7 @@ public final class ResetPushes implements Feature {
                 && !resets.isPaused(group);
     }
 
-    /// Checks one topic in each turn of the lane.
+    /// Pushes the group's overdue resets, yielding the lane between topics, and then schedules the next check.
     private void check(String group, Schedule schedule, Iterator<String> topics, boolean hasPushed) {
         if (topics.hasNext()) {
             context.lane().yieldThen(() -> check(group, schedule, topics, push(group, topics.next()) || hasPushed));
@@ -101,11 +103,11 @@ public final class ResetPushes implements Feature {
         }
     }
 
-    /// False if there was nothing to push.
+    /// Pushes the group's overdue resets in one topic. Returns false if there were none.
     private boolean push(String group, String topic) {
         var schedule = schedules.get(group);
         if (schedule == null || !leadership.isHere()) return false;
-        // A queue that stays silent for so long has no consumer, perhaps because it is no longer readable.
+        // A queue still not pulled at the longest interval has no consumer; it may no longer be readable.
         var byOwner = overdueByOwner(group, topic, schedule.repeatSeconds < MAX_REPEAT_SECONDS);
         byOwner.forEach((owner, offsets) -> {
             var push = Push.resetOffsets(topic, group, new QueueOffsets(offsets));
@@ -116,7 +118,8 @@ public final class ResetPushes implements Feature {
         return !byOwner.isEmpty();
     }
 
-    /// Leaves out resets that a change of leaders could still revert.
+    /// Returns the resets that need a push, grouped by lock owner. Omits those that a leader change could still
+    /// revert.
     private SortedMap<String, SortedMap<MessageQueue, Long>> overdueByOwner(
             String group, String topic, boolean countsSilence) {
         var byOwner = new TreeMap<String, SortedMap<MessageQueue, Long>>();

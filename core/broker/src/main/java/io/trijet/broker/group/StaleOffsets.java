@@ -27,9 +27,10 @@ import org.slf4j.LoggerFactory;
 /// Detects consumers whose queue offsets may count messages of an earlier generation. Owned by the shard's lane.
 ///
 /// The queues continue where the surviving log ends, so such a consumer would skip the new messages below its offset.
-/// An offset does not reveal which messages it counts. So while a fork counts for a consumer (`RecentForks`), an
-/// offset is trusted up to the group's committed one, or else the queue's end at the fork, and up to what this node has
-/// returned on the same connection. Forgetting the last of these makes a consumer repeat messages, never skip one.
+/// An offset does not reveal which messages it counts. So while a fork applies to a consumer (`RecentForks`), an offset
+/// is trusted up to the group's committed one, or else the queue's end at the fork, and up to the highest offset that
+/// this node has returned on the same connection. If that offset is forgotten, the consumer repeats messages, but never
+/// skips one.
 public final class StaleOffsets implements Feature {
     static final int MAX_READERS = 100_000;
 
@@ -39,23 +40,24 @@ public final class StaleOffsets implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(StaleOffsets.class);
     private static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /// So many are remembered whatever the memory budget says.
+    /// The number of readers that are tracked regardless of the memory budget.
     private static final int ASSURED_READERS = 10_000;
 
     private static final long READER_BYTES = 128;
 
-    /// Left for clients that register.
+    /// The part of the memory share that is left free for client registrations.
     private static final long HEADROOM_BYTES = 4 << 20;
 
-    /// By default a push consumer stops pulling when its cache spans 2,000 offsets (`consumeConcurrentlyMaxSpan`).
+    /// The number of offsets that a push consumer may have cached. By default it stops pulling when its cache spans
+    /// 2,000 offsets (`consumeConcurrentlyMaxSpan`).
     private static final int CACHE_SPAN = 2_100;
 
-    /// Requests for a queue's offsets name no group, and are remembered under these invalid group names.
+    /// Placeholder group names for offset lookups, which name no group. They are not valid as real group names.
     private static final String LOOKED_UP = "(looked up)";
 
     private static final String MINIMUM = "(minimum)";
 
-    /// A consumer of one queue, by the address of its connection.
+    /// A consumer of one queue, identified by the address of its connection.
     public record Reader(Address client, String group, QueueKey queue) {}
 
     private final ShardContext context;
@@ -68,7 +70,7 @@ public final class StaleOffsets implements Feature {
     private final Meter meter;
     private final MemoryAccount memory;
 
-    /// The least recently served first.
+    /// The highest offset returned to each reader, least recently served first.
     private final LinkedHashMap<Reader, Long> given = new LinkedHashMap<>();
 
     private long nextWarningNanos;
@@ -86,7 +88,7 @@ public final class StaleOffsets implements Feature {
         memory = context.memory().open(MemoryShare.CLIENTS);
     }
 
-    /// Every generation begins with a change of leadership.
+    /// Forgets all readers, because any leadership change may start a new generation.
     @Override
     public void leadership(Leadership leadership) {
         forgetAll();
@@ -103,7 +105,7 @@ public final class StaleOffsets implements Feature {
         validated.everySecond();
     }
 
-    /// False except for some time after a generation has begun.
+    /// Returns true while offsets are validated, which is for a limited time after a generation starts.
     public boolean areSought() {
         return forks.lowest().isPresent();
     }
@@ -124,8 +126,8 @@ public final class StaleOffsets implements Feature {
         return forks.lineage().lastTerm() == term;
     }
 
-    /// Where the reader has to go on instead of `queueOffset`, which is higher; empty if that is trusted. A push
-    /// consumer that is moved discards what it has pulled and not consumed.
+    /// Returns the lower offset at which the reader must resume, or empty if `queueOffset` is trusted. A push
+    /// consumer that is rewound discards the messages that it has pulled but not consumed.
     public OptionalLong correction(Reader reader, long queueOffset, boolean isPush) {
         var movedTo = validate(reader, queueOffset, isPush);
         if (movedTo.isEmpty()) return movedTo;
@@ -172,7 +174,8 @@ public final class StaleOffsets implements Feature {
                 || lastOffsets.stoppedAt(reader, queueOffset);
     }
 
-    /// False if the connection has pulled the queue, and for everybody during a forced recovery.
+    /// Returns true if the connection may belong to a tool: it has not pulled the queue, and no forced recovery is
+    /// in progress.
     boolean mayBeTool(Reader reader) {
         return !given.containsKey(reader) && !forks.isRecovering();
     }
@@ -183,18 +186,20 @@ public final class StaleOffsets implements Feature {
         return false;
     }
 
-    /// True if the reader's periodic commits may still repeat an offset that was corrected (`CorrectedReaders`).
+    /// Returns true if the reader's periodic commits may still repeat an offset that was corrected
+    /// (`CorrectedReaders`).
     boolean isSettling(Reader reader, long committed) {
         return corrected.isSettling(reader, committed, given.getOrDefault(reader, 0L));
     }
 
-    /// A client asks for the group's offset when it takes a queue, and stores no other.
+    /// Called when the reader queries the group's offset. A client does so when it is assigned a queue, and then
+    /// holds no other offset.
     void queried(Reader reader) {
         corrected.remove(reader);
     }
 
-    /// Where a consumer goes on that waits beyond `end`, the queue's next offset. It has read a history that this log
-    /// does not know, so it may have none of these messages.
+    /// Returns the offset at which to resume a consumer that waits beyond `end`, the queue's next offset. Such a
+    /// consumer has read a different history, so it may have received none of this log's messages.
     public long correctionBeyond(Reader reader, long end) {
         if (reader.group.equals(Names.TOOLS_GROUP)) return end;
         meter.add(BrokerMetric.OFFSETS_DISTRUSTED, 1);
@@ -202,14 +207,14 @@ public final class StaleOffsets implements Feature {
         return Math.max(committed <= end ? committed : 0, queues.minOffset(reader.queue));
     }
 
-    /// Records that the reader, whose offset was trusted, was given `nextOffset` to continue at.
+    /// Records that `nextOffset` was returned to a reader whose offset was trusted.
     public void gave(Reader reader, long nextOffset) {
         validated.pulled(reader);
         lastOffsets.gave(reader, nextOffset, maxReaders());
         remember(reader, Math.max(nextOffset, given.getOrDefault(reader, 0L)));
     }
 
-    /// The client has looked this offset up here, so it may start exactly there.
+    /// Records that the client has looked up this offset on this node, so that it may start exactly there.
     public void lookedUp(Address client, QueueKey queue, long queueOffset) {
         if (areSought()) remember(new Reader(client, LOOKED_UP, queue), queueOffset);
     }
@@ -218,8 +223,9 @@ public final class StaleOffsets implements Feature {
         if (areSought()) remember(new Reader(client, MINIMUM, queue), 0);
     }
 
-    /// A client that asks for the minimum first is checking an offset of its own, which may equal the maximum by chance
-    /// (RocketMQ: `DefaultLitePullConsumerImpl.seek`).
+    /// Records the maximum offset as a trusted start, unless the client requested the minimum first. Such a client
+    /// is checking its own offset, which may equal the maximum by chance (RocketMQ:
+    /// `DefaultLitePullConsumerImpl.seek`).
     void reportedMaximum(Address client, QueueKey queue, long queueOffset) {
         if (given.remove(new Reader(client, MINIMUM, queue)) == null) lookedUp(client, queue, queueOffset);
     }
@@ -246,7 +252,7 @@ public final class StaleOffsets implements Feature {
         memory.set(0);
     }
 
-    /// The first offset whose record may lie at or above the position.
+    /// Returns the first queue offset whose record may lie at or above `position`.
     private long firstFrom(QueueKey queue, long position) {
         long low = queues.minOffset(queue);
         long high = queues.maxOffset(queue);

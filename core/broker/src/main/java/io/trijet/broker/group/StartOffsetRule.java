@@ -5,19 +5,20 @@ import io.trijet.protocol.body.ConsumeFrom;
 
 /// Decides where a consumer group without a committed offset starts in a queue. Pure.
 sealed interface StartOffsetRule {
-    /// The queue's offsets, and whether it still has every message that it ever got.
+    /// The queue's minimum and maximum offsets, and whether it still has all of its messages.
     record Range(long min, long max, boolean isWhole) {}
 
-    /// At this offset.
+    /// The group starts at `offset`.
     record At(long offset) implements StartOffsetRule {}
 
-    /// By the client's own rule: it asks for the end of the queue, or for the offset of a time.
+    /// The client applies its own policy, by requesting the end of the queue or the offset for a timestamp.
     record ClientDecides() implements StartOffsetRule {}
 
-    /// It cannot be said before there is a leader.
+    /// The start offset cannot be determined without a leader.
     record Unknown() implements StartOffsetRule {}
 
-    /// `from` is the group's own rule. `isStrict`: the client wants to know that there is no progress.
+    /// Decides where the group starts. `from` is the group's own policy; `isStrict` means that the client wants
+    /// "not found" if there is no committed offset.
     ///
     /// A queue that still has its first message is consumed from there, as in RocketMQ. For an empty queue the
     /// client gets no choice: a message that arrived before it had chosen would be skipped. Without a leader, the

@@ -18,7 +18,8 @@ import java.util.LinkedHashMap;
 final class ValidatedConsumers {
     private static final long PULLING_NANOS = Duration.ofMinutes(15).toNanos();
 
-    /// After a longer pause the consumer may have restarted with the offsets that it had stored.
+    /// The longest pause that counts as continuous pulling. After a longer one, the consumer may have restarted
+    /// with its stored offsets.
     static final long PAUSE_NANOS = Duration.ofMinutes(5).toNanos();
 
     private static final Tunable MAX_CONSUMERS = new Tunable("ValidatedConsumers.MAX_CONSUMERS", 10_000, 1);
@@ -33,7 +34,8 @@ final class ValidatedConsumers {
     private final int maxConsumers;
     private final int changesPerSecond;
 
-    /// By `RecentForks.consumerKey`, the least recently served first.
+    /// The current pulling period of each consumer, keyed by `RecentForks.consumerKey`, least recently served
+    /// first.
     private final LinkedHashMap<String, Pulling> pulling = new LinkedHashMap<>();
 
     private int changeCount;
@@ -56,7 +58,8 @@ final class ValidatedConsumers {
         if (pulling.size() > maxConsumers) pulling.pollFirstEntry();
     }
 
-    /// The consumer still holds an older offset, perhaps of a queue that it does not pull.
+    /// Restarts the pulling period of a consumer that still holds an old offset, perhaps for a queue that it does
+    /// not pull.
     void startOver(StaleOffsets.Reader reader) {
         pulling.remove(key(reader));
     }
@@ -73,7 +76,7 @@ final class ValidatedConsumers {
         return machine.propose(change, AppendListener.NOBODY);
     }
 
-    /// The leader deletes the records once no fork counts any more.
+    /// Resets the rate limit. On the leader, also deletes the recorded consumers once no fork requires validation.
     void everySecond() {
         changeCount = 0;
         var recorded = machine.state().keyValues(RecentForks.VALIDATED);

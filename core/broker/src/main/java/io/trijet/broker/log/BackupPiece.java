@@ -15,20 +15,21 @@ import java.lang.foreign.ValueLayout;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// A piece of a shard's log for a backup: whole, contiguous records, starting at `from`. All are safe, so they are
-/// immutable and identical on every replica.
+/// A piece of a shard's log for a backup: complete, contiguous records, starting at `from`. All are committed, so they
+/// are immutable and identical on every replica.
 ///
 /// `start` is the point that precedes the log's first record. If there are no records, either nothing from `from` on is
-/// safe (`from` is `safeEnd`), retention has deleted it (`from` is below `start`), or it is corrupt on this replica.
-/// `termBefore` is the term of the record that ends at `from`, if the log has that record.
+/// committed (`from` is `safeEnd`), retention has deleted it (`from` is below `start`), or it is corrupt on this
+/// replica. `termBefore` is the term of the record that ends at `from`, if the log has that record.
 public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefore, MemorySegment records) {
-    /// About so much is in one answer, at least one record.
+    /// The approximate size of a piece, which holds at least one record.
     private static final Tunable PIECE_BYTES = new Tunable("BackupPiece.PIECE_BYTES", 1 << 20, 4096);
 
-    /// Read before the lane looks at what else there is.
+    /// The number of bytes to read before yielding the lane.
     private static final Tunable STEP_BYTES = new Tunable("BackupPiece.STEP_BYTES", 1 << 17, 64);
 
-    /// On the shard's lane, in small steps: `later` runs one after the lane's other work. `from` is a record boundary.
+    /// Reads a piece starting at the record boundary `from`. Runs on the shard's lane in small steps, which `later`
+    /// schedules after the lane's other work.
     public static void read(
             Log log, Executor later, Tuning tuning, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
         new Reader(log, later, tuning, safeEnd, from, whenRead).step();
@@ -62,7 +63,8 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
                         start(), safeEnd, from, termBefore(), MemorySegment.ofArray(found.toByteArray())));
         }
 
-        /// False at a damaged record: the log looks into it, and another replica has it.
+        /// Reads the next records. At a corrupt record, reports it to the log and returns false; another replica
+        /// can supply it.
         private boolean read(long next) {
             try (var view = log.view(next, (int) Math.min(tuning.get(STEP_BYTES), safeEnd - next))) {
                 var records = RecordReader.verifying(view.bytes(), next);

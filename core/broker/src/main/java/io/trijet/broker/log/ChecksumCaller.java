@@ -3,15 +3,15 @@ package io.trijet.broker.log;
 
 /// The caller that waits for a checksum. Called on the shard's lane.
 public interface ChecksumCaller {
-    /// True once nobody waits any more: a run that all its callers have left ends.
+    /// Returns true once the caller has stopped waiting. A computation ends when all its callers are gone.
     boolean isGone();
 
     void done(LogChecksum checksum);
 
-    /// Nothing is computed for this caller; `why` is for people.
+    /// Called if no checksum will be computed for this caller, with a human-readable reason.
     void rejected(String why);
 
-    /// A step of the run threw, which is counted and logged.
+    /// Called if a step of the computation threw an exception, which has been counted and logged.
     default void failed() {
         rejected("internal error; see the node's log");
     }

@@ -41,7 +41,7 @@ final class ChecksumRun {
         step();
     }
 
-    /// True if `caller` will receive the result: this run covers the same range and has not ended.
+    /// Adds `caller` and returns true if this run covers the same range and has not ended.
     boolean join(long otherFrom, long otherTo, ChecksumCaller caller) {
         boolean isSame = isUnderWay() && from == otherFrom && to == otherTo;
         if (isSame) callers.add(caller);
@@ -70,7 +70,7 @@ final class ChecksumRun {
             crc.update(view.bytes().asByteBuffer());
             next += view.bytes().byteSize();
         } catch (CorruptRecordException _) {
-            // The log looks into it.
+            // The log itself handles the corrupt record.
             end();
             return;
         }

@@ -23,7 +23,8 @@ public final class ChecksumRuns {
         this.lane = lane;
     }
 
-    /// Both ends must be record boundaries; they are moved to what is here and safe.
+    /// Requests the checksum of `[from, to)`. Both ends must be record boundaries, and are clamped to the committed
+    /// part of the local log.
     public void ask(long from, long to, ChecksumCaller caller) {
         long first = Math.max(from, log.startPosition());
         long end = Math.max(first, Math.min(to, safeEnd.getAsLong()));
