@@ -33,6 +33,8 @@ describe('settings', () => {
 
 describe('a change of a setting', () => {
   test('names its scope, and an empty value is set like any other', () => {
+    expect(requestOf({ ...CHANGE, expected: 'digest' })).toHaveProperty('expected', 'digest');
+    expect(requestOf({ ...CHANGE, expected: null })).not.toHaveProperty('expected');
     expect(requestOf({ ...CHANGE, value: '' })).toEqual({ scope: 'cluster', set: { 'log-level': '' } });
     expect(requestOf({ ...CHANGE, scope: 'node', value: null })).toEqual({ scope: 'node:n1', remove: ['log-level'] });
   });

@@ -307,6 +307,9 @@ describe('the console', () => {
   test('sets a value, shows its origin, keeps a refused one in the form, and takes it back', async () => {
     const value = page.getByLabel('Value', { exact: true });
     const confirm = () => page.getByRole('dialog').getByRole('button', { name: 'Change it' }).click();
+    const changes = () => node.asked.filter(({ path }) => path === CONFIG).map(({ body }) => body);
+    const expected = 'digest';
+    node.answers.set(`POST ${CONFIG}/preview`, { status: 200, body: { expected } });
     await go('settings');
     await page.getByLabel('Filter by key').fill('retent');
     await page.getByRole('heading', { name: '1 setting of node mq2' }).waitFor();
@@ -317,7 +320,7 @@ describe('the console', () => {
     await value.fill('48h');
     await value.press('Enter');
     await page.getByText('Set retention to 48h for the cluster?').waitFor();
-    expect(node.asked).toEqual([]);
+    expect(changes()).toEqual([]);
     sayRetention('48h', 'cluster');
     await confirm();
     await page.getByRole('status').getByText('Set for the cluster.').waitFor();
@@ -341,10 +344,10 @@ describe('the console', () => {
     await confirm();
     await page.getByRole('status').getByText('Unset for the cluster.').waitFor();
     await page.getByText('On node mq2: 72h (default)').waitFor();
-    expect(node.asked.map(({ body }) => body)).toEqual([
-      { scope: 'cluster', set: { retention: '48h' } },
-      { scope: 'node:mq2', set: { retention: 'soon' } },
-      { scope: 'cluster', remove: ['retention'] },
+    expect(changes()).toEqual([
+      { scope: 'cluster', set: { retention: '48h' }, expected },
+      { scope: 'node:mq2', set: { retention: 'soon' }, expected },
+      { scope: 'cluster', remove: ['retention'], expected },
     ]);
   });
 

@@ -278,3 +278,8 @@ export interface Problem {
   detail: string;
   hint: string;
 }
+
+/** The part of the response to `POST /v1/config/preview` that the console uses. */
+export interface DeletionPreview {
+  expected: string | null;
+}

@@ -10,6 +10,8 @@ export interface Change {
   scope: Scope;
   node: string;
   value: string | null;
+  /** The digest from the change's preview. The node rejects the change if the scope has changed since. */
+  expected?: string | null;
 }
 
 export interface Filter {
@@ -44,8 +46,8 @@ export function whyNotTakeBack({ source }: Setting, scope: Scope, node: string):
 }
 
 /** The body of `POST /v1/config`. */
-export function requestOf({ key, scope, node, value }: Change): object {
-  return { scope: scope === 'cluster' ? 'cluster' : `node:${node}`, ...(value === null ? { remove: [key] } : { set: { [key]: value } }) };
+export function requestOf({ key, scope, node, value, expected }: Change): object {
+  return { scope: scope === 'cluster' ? 'cluster' : `node:${node}`, ...(value === null ? { remove: [key] } : { set: { [key]: value } }), ...(expected ? { expected } : {}) };
 }
 
 /** What to ask before a change that may delete messages, else null. Taking back counts too: the value that returns may be lower. */

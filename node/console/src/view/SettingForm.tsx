@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useId, useState } from 'preact/hooks';
 import { call } from '../contract/calls';
-import type { NodeSettings, Setting } from '../contract/console';
+import type { DeletionPreview, NodeSettings, Problem, Setting } from '../contract/console';
 import { failureOf, outcomeOf, questionBefore, requestOf, scopeName, whyNotTakeBack, type Change, type Scope } from '../decide/settings';
 import { Confirm } from './Confirm';
 import { sentence } from './Parts';
@@ -17,6 +17,8 @@ export function SettingForm({ setting, node, again }: { setting: Setting; node: 
   const [unconfirmed, setUnconfirmed] = useState<Change | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [said, say] = useState(SILENT);
+  const fail = (change: Change, problem: Problem): void =>
+    say({ text: failureOf(problem).map(sentence).join(' '), isFailure: true, isInvalid: problem.status === 400 && change.value !== null });
   const send = async (change: Change): Promise<void> => {
     setUnconfirmed(null);
     setBusy(true);
@@ -24,14 +26,23 @@ export function SettingForm({ setting, node, again }: { setting: Setting; node: 
     const answer = await call<NodeSettings>('POST', '/v1/config', requestOf(change));
     setBusy(false);
     if (answer.ok) say({ ...SILENT, text: outcomeOf(change, answer.body.settings) });
-    else say({ text: failureOf(answer.problem).map(sentence).join(' '), isFailure: true, isInvalid: answer.problem.status === 400 && change.value !== null });
+    else fail(change, answer.problem);
     again();
+  };
+  const preview = async (change: Change): Promise<void> => {
+    setBusy(true);
+    say(SILENT);
+    const answer = await call<DeletionPreview>('POST', '/v1/config/preview', requestOf(change));
+    setBusy(false);
+    if (answer.ok) setUnconfirmed({ ...change, expected: answer.body.expected });
+    else if (answer.problem.status === 0) say({ ...SILENT, text: 'Not changed: the node does not respond.', isFailure: true });
+    else fail(change, answer.problem);
   };
   const ask = (value: string | null): void => {
     if (isBusy) return;
     const change = { key: setting.key, scope, node, value };
     if (questionBefore(change) === null) void send(change);
-    else setUnconfirmed(change);
+    else void preview(change);
   };
   return (
     <section class="panel change" aria-label={`Change ${setting.key}`}>

@@ -57,7 +57,7 @@ public sealed interface CallOutcome<T> {
             case ResponseCode.FLUSH_DISK_TIMEOUT, ResponseCode.FLUSH_SLAVE_TIMEOUT, ResponseCode.SLAVE_NOT_AVAILABLE ->
                 new Unconfirmed<>(message);
             case ResponseCode.INVALID_PARAMETER -> new Rejected<>(Reason.INVALID, message);
-            case ResponseCode.ILLEGAL_OPERATION -> new Rejected<>(Reason.CONFLICT, message);
+            case ResponseCode.ILLEGAL_OPERATION, ResponseCode.EDIT_CONFLICT -> new Rejected<>(Reason.CONFLICT, message);
             default -> new Rejected<>(Reason.OTHER, message);
         };
     }

@@ -21,7 +21,7 @@ final class SettingsWarningsTest {
     private static final List<String> NAMES = List.of("broker-a", "broker-b");
 
     private static DeletionPreview shorter(Count... counts) {
-        return new DeletionPreview(List.of(new Shortened("retention", "30d", "1h")), NAMES, List.of(counts));
+        return new DeletionPreview(List.of(new Shortened("retention", "30d", "1h")), NAMES, List.of(counts), Optional.empty());
     }
 
     @Test
@@ -73,7 +73,7 @@ final class SettingsWarningsTest {
 
     @Test
     void a_change_that_shortens_nothing_has_no_warning() {
-        assertThat(SettingsWarnings.of(List.of(new DeletionPreview(List.of(), NAMES, List.of()))))
+        assertThat(SettingsWarnings.of(List.of(new DeletionPreview(List.of(), NAMES, List.of(), Optional.empty()))))
                 .isEmpty();
     }
 }

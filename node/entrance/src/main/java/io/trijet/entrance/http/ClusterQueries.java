@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.replication.FeatureLevel;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePageHandler;
 import io.trijet.dispatch.route.OperatorRequests;
@@ -75,7 +76,13 @@ record ClusterQueries(NodeQueries node) {
         return pending(call, LEADER_TIMEOUT, reply -> requests().submit(shard, call, sender, reply));
     }
 
-    /// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
+    /// Returns whether every node supports edits. Until then, changes use the requests of earlier versions.
+boolean supportsEdits() { return node.requiredView().featureLevel() >= FeatureLevel.ACCOUNTS; }
+
+/// Submits a call to the first shard, which stores the cluster's metadata.
+<T> PendingCall<T> submitToController(OperatorCall<T> call) { return submit(node.known().config().shards().getFirst(), call); }
+
+/// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
     /// the reason.
     List<StoredMessage> messages(
             String shard, OperatorCall<List<StoredMessage>> lookup, Consumer<Problem> whenUnknown) {

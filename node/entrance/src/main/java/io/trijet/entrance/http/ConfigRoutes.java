@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.protocol.OperatorCall;
+import java.util.Optional;
+import io.trijet.protocol.EditCall;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.Edit;
 import static io.trijet.entrance.http.HttpAnswers.send;
 
 import io.helidon.webserver.http.HttpRouting;
@@ -52,7 +57,7 @@ final class ConfigRoutes {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "scope", "set", "remove");
         var scope = scope(body);
-        send(response, SettingsPreview.of(node, scope, change(body)));
+        send(response, SettingsPreview.of(cluster, scope, change(body)));
     }
 
     private NodeSettings page() {
@@ -63,10 +68,11 @@ final class ConfigRoutes {
 
     private void change(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.body(access, request);
-        ControlChanges.requireKnown(body, "scope", "set", "remove");
-        checkSuper(request);
+        ControlChanges.requireKnown(body, "scope", "set", "remove", "expected");
+checkSuper(request);
         var scope = scope(body);
-        change(request, scope, change(body));
+        var expected = Optional.of(JsonFields.text(body, "expected", "")).filter(_ -> body.hasNonNull("expected"));
+change(request, scope, change(body), expected);
         send(response, page());
     }
 
@@ -81,7 +87,7 @@ final class ConfigRoutes {
             throw Problem.wrongParameter(
                     "'" + who + "' is not a quota entity",
                     "'who' must be user:NAME, client:ID, topic:NAME or group:NAME");
-        change(request, who, quotaChange(JsonFields.table(body, "limits")));
+        change(request, who, quotaChange(JsonFields.table(body, "limits")), Optional.empty());
         send(response, Map.of("who", who));
     }
 
@@ -99,7 +105,7 @@ final class ConfigRoutes {
         return new SettingsChange(set, removed);
     }
 
-    private void change(ServerRequest request, String scope, SettingsChange change) {
+    private void change(ServerRequest request, String scope, SettingsChange change, Optional<String> expected) {
         ChangeLog.describe(request, NodeEvents.Kind.SETTING, ChangeEvents.text(scope, change.set(), change.removed()));
         var remote =
                 new Address(request.remotePeer().host(), request.remotePeer().port());
@@ -112,26 +118,37 @@ final class ConfigRoutes {
         var parsed = SettingScope.parse(scope)
                 .orElseThrow(
                         () -> notChanged(400, "'" + scope + "' is not a valid scope: expected " + SettingScope.FORMS));
-        var first = config.get().node().shards().getFirst();
-        require(cluster.submit(first, new SettingsRequest.ChangeSettings(parsed, change))
-                .awaitOutcome());
-    }
+        requireApplied(cluster.submitToController(call(parsed, change, expected)).awaitOutcome());
+}
 
-    /// Returns the result of a successful call, and throws a `Problem` for any other outcome.
-    private static <T> T require(CallOutcome<T> outcome) {
+/// Returns the call for a change. `expected` is the digest from its preview.
+private OperatorCall<?> call(SettingScope scope, SettingsChange change, Optional<String> expected) {
+if (!cluster.supportsEdits()) {
+if (expected.isPresent()) throw notChanged(409, "'expected' cannot be checked until the upgrade is finished");
+return new SettingsRequest.ChangeSettings(scope, change);
+}
+var edit = new Edit.AlterSettings(scope, change);
+var digests = new TreeMap<String, String>();
+expected.ifPresent(digest -> digests.put(edit.resource(), digest));
+return new EditCall(edit, new ExpectedState(digests));
+}
+
+    private static void requireApplied(CallOutcome<?> outcome) {
         var hint = "check GET /v1/config, and try again if the settings have not changed";
-        return switch (outcome) {
-            case CallOutcome.Done<T>(var result) -> result;
-            case CallOutcome.Rejected<T>(var reason, var message) ->
-                throw notChanged(reason == CallOutcome.Reason.INVALID ? 400 : 409, message);
-            case CallOutcome.Unconfirmed<T>(var message) -> throw new Problem(504, "Not confirmed", message, hint);
-            case CallOutcome.Unknown<T> _ ->
+        switch (outcome) {
+case CallOutcome.Done<?> _ -> {}
+case CallOutcome.Rejected<?>(var reason, var message) -> throw switch (reason) {
+case INVALID -> notChanged(400, message);
+case CONFLICT -> new Problem(409, "Conflict", message, "check the current settings, and try again");
+case OTHER -> notChanged(409, message);
+};
+            case CallOutcome.Unconfirmed<?>(var message) -> throw new Problem(504, "Not confirmed", message, hint);
+            case CallOutcome.Unknown<?> _ ->
                 throw new Problem(
                         504,
                         "No answer in time",
                         "the leader of the first broker name did not respond: the settings may or may not have changed",
-                        hint);
-        };
+                        hint); }
     }
 
     private static Problem notChanged(int status, String detail) {

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.EditCall;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.edit.BrokerSelection;
 import static io.trijet.entrance.http.HttpAnswers.send;
 
 import io.helidon.webserver.http.HttpRouting;
@@ -160,16 +166,24 @@ final class GroupRoutes {
             throw Problem.wrongParameter("paused is missing", "specify true or false");
         boolean isPaused = body.path("paused").booleanValue();
         ChangeLog.describe(request, NodeEvents.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
-        var shards = node.known().config().shards();
-        var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
-        node.known()
-                .catalog()
-                .groupOnEach(shards, group)
-                .forEach((shard, config) -> asked.put(
-                        shard, cluster.submit(shards.getFirst(), new PauseGroupCall(shard, config, isPaused))));
-        requireAll(asked);
-        send(response, Map.of("paused", isPaused));
-    }
+        if (cluster.supportsEdits()) setPaused(group, isPaused);
+else setPausedOnEachShard(group, isPaused);
+send(response, Map.of("paused", isPaused));
+}
+
+private void setPaused(String group, boolean isPaused) {
+var patch = ConfigPatch.NONE.with("consumeEnable", !isPaused);
+var edit = new Edit.PutGroup(GroupConfig.named(group), patch, Edit.Mode.ALTER, BrokerSelection.PRESENT);
+var outcome = cluster.submitToController(new EditCall(edit, ExpectedState.ANY)).awaitOutcome();
+Problem.requireApplied(outcome, "Not changed", "see the reason; nothing was changed");
+}
+
+private void setPausedOnEachShard(String group, boolean isPaused) {
+var configs = node.known().catalog().groupOnEach(node.known().config().shards(), group);
+var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
+configs.forEach((shard, config) -> asked.put(shard, cluster.submitToController(new PauseGroupCall(shard, config, isPaused))));
+requireAll(asked);
+}
 
     /// Waits for all parts of a change, by their names. Unless all were rejected, a failure leaves it half done.
     private static void requireAll(Map<String, ClusterQueries.PendingCall<?>> parts) {

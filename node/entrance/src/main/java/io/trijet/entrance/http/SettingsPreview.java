@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.ExpectedState;
+import io.trijet.protocol.edit.Difference;
+import java.util.Optional;
 import io.trijet.api.answer.DeletionPreview;
 import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.cluster.retention.RetentionAgreement;
@@ -13,12 +17,14 @@ import java.util.List;
 final class SettingsPreview {
     private SettingsPreview() {}
 
-    static DeletionPreview of(NodeQueries queries, String scopeText, SettingsChange change) {
-        var node = queries.known();
+    static DeletionPreview of(ClusterQueries cluster, String scopeText, SettingsChange change) {
+        var node = cluster.node().known();
         var scope = SettingScope.parse(scopeText)
                 .orElseThrow(() -> Problem.wrongParameter(
                         "invalid scope '" + scopeText + "'", "a scope has the form " + SettingScope.FORMS));
-        var retention = node.retention();
+        // The digest is taken first, so that a change during the count causes a conflict.
+var expected = digest(cluster, new Edit.AlterSettings(scope, change));
+var retention = node.retention();
         var after = Problem.checked("GET /v1/config lists the keys", () -> retention.after(scope, change));
         var shortened = shortened(retention.agreement(), after);
         var shards = node.config().shards();
@@ -28,11 +34,18 @@ final class SettingsPreview {
             retention
                     .forecasts()
                     .of(shard)
-                    .flatMap(forecast -> queries.deletedBy(forecast, after))
+                    .flatMap(forecast -> cluster.node().deletedBy(forecast, after))
                     .ifPresent(messages -> counts.add(new DeletionPreview.Count(shard, messages)));
         }
-        return new DeletionPreview(shortened, shards, counts);
-    }
+        return new DeletionPreview(shortened, shards, counts, expected); }
+
+/// Returns the digest of the edited scope on this node, or empty if the leader may be unable to check it.
+private static Optional<String> digest(ClusterQueries cluster, Edit.AlterSettings edit) {
+if (!cluster.supportsEdits()) return Optional.empty();
+var values = cluster.node().known().catalog().settings().of(edit.scope());
+var state = ExpectedState.of(List.of(new Difference.OfValues(edit.resource(), values, values)));
+return Optional.ofNullable(state.digests().get(edit.resource()));
+}
 
     private static List<DeletionPreview.Shortened> shortened(RetentionAgreement before, RetentionAgreement after) {
         var shortened = new ArrayList<DeletionPreview.Shortened>();
