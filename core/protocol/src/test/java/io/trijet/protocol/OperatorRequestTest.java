@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
-import io.trijet.protocol.edit.ExpectedState;
-import io.trijet.protocol.edit.Edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.HaStatus;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.name.SettingScope;
 import java.util.List;
@@ -149,17 +149,19 @@ final class OperatorRequestTest {
     }
 
     @Test
-void an_edit_is_forwarded_between_members_only_and_its_conflict_has_a_type() throws InvalidRequestException {
-var edit = new Edit.AlterSettings(SettingScope.CLUSTER, new SettingsChange(new TreeMap<>(), List.of("a")));
-var call = new EditCall(edit, new ExpectedState(new TreeMap<>(Map.of(edit.resource(), "digest"))));
-var command = RequestEncoder.command(call.content());
+    void an_edit_is_forwarded_between_members_only_and_its_conflict_has_a_type() throws InvalidRequestException {
+        var edit = new Edit.AlterSettings(SettingScope.CLUSTER, new SettingsChange(new TreeMap<>(), List.of("a")));
+        var call = new EditCall(edit, new ExpectedState(new TreeMap<>(Map.of(edit.resource(), "digest"))));
+        var command = RequestEncoder.command(call.content());
 
-assertThat(command.scope()).isEqualTo(Command.Scope.MEMBERS);
-assertThat(command.read(RequestEncoder.frame(call.content(), call.header()))).isEqualTo(call.content());
-assertThat(call.outcome(Response.reject(ResponseCode.EDIT_CONFLICT, "changed"))).isEqualTo(new CallOutcome.Rejected<>(CallOutcome.Reason.CONFLICT, "changed"));
-}
+        assertThat(command.scope()).isEqualTo(Command.Scope.MEMBERS);
+        assertThat(command.read(RequestEncoder.frame(call.content(), call.header())))
+                .isEqualTo(call.content());
+        assertThat(call.outcome(Response.reject(ResponseCode.EDIT_CONFLICT, "changed")))
+                .isEqualTo(new CallOutcome.Rejected<>(CallOutcome.Reason.CONFLICT, "changed"));
+    }
 
-private static <T> T result(OperatorCall<T> call, Response response) {
+    private static <T> T result(OperatorCall<T> call, Response response) {
         return call.outcome(response).value().orElseThrow();
     }
 }

@@ -116,7 +116,11 @@ final class RetentionEpisodes {
         }
         if (!history.timesMillis().isEmpty()) return false;
         var redrive = history.redrive(letter);
-        var frame = RequestEncoder.frame(redrive.content(), redrive.header());
+        var header = Fields.builder()
+                .addAll(redrive.header())
+                .add("n", queue.broker())
+                .build();
+        var frame = RequestEncoder.frame(redrive.content(), header);
         var ask = ClientRequests.of(frame.code(), frame.fields(), frame.body());
         // The consumer must not be faster than the response.
         subscriber.isStalled(true);

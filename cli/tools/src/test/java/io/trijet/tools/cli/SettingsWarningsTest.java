@@ -21,7 +21,8 @@ final class SettingsWarningsTest {
     private static final List<String> NAMES = List.of("broker-a", "broker-b");
 
     private static DeletionPreview shorter(Count... counts) {
-        return new DeletionPreview(List.of(new Shortened("retention", "30d", "1h")), NAMES, List.of(counts), Optional.empty());
+        return new DeletionPreview(
+                List.of(new Shortened("retention", "30d", "1h")), NAMES, List.of(counts), Optional.empty());
     }
 
     @Test

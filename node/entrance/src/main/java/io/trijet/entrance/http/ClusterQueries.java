@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.replication.FeatureLevel;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePageHandler;
 import io.trijet.dispatch.route.OperatorRequests;
@@ -14,6 +13,7 @@ import io.trijet.protocol.Result;
 import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.StoredMessage;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.view.NodeView.ShardView;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
@@ -77,12 +77,16 @@ record ClusterQueries(NodeQueries node) {
     }
 
     /// Returns whether every node supports edits. Until then, changes use the requests of earlier versions.
-boolean supportsEdits() { return node.requiredView().featureLevel() >= FeatureLevel.ACCOUNTS; }
+    boolean supportsEdits() {
+        return node.requiredView().featureLevel() >= FeatureLevel.ACCOUNTS;
+    }
 
-/// Submits a call to the first shard, which stores the cluster's metadata.
-<T> PendingCall<T> submitToController(OperatorCall<T> call) { return submit(node.known().config().shards().getFirst(), call); }
+    /// Submits a call to the first shard, which stores the cluster's metadata.
+    <T> PendingCall<T> submitToController(OperatorCall<T> call) {
+        return submit(node.known().config().shards().getFirst(), call);
+    }
 
-/// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
+    /// Returns the stored messages that a shard finds. If the lookup fails, the list is empty and `whenUnknown` gets
     /// the reason.
     List<StoredMessage> messages(
             String shard, OperatorCall<List<StoredMessage>> lookup, Consumer<Problem> whenUnknown) {

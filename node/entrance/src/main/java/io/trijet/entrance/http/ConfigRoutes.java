@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.protocol.OperatorCall;
-import java.util.Optional;
-import io.trijet.protocol.EditCall;
-import io.trijet.protocol.edit.ExpectedState;
-import io.trijet.protocol.edit.Edit;
 import static io.trijet.entrance.http.HttpAnswers.send;
 
 import io.helidon.webserver.http.HttpRouting;
@@ -16,14 +11,19 @@ import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
 import io.trijet.protocol.CallOutcome;
+import io.trijet.protocol.EditCall;
+import io.trijet.protocol.OperatorCall;
 import io.trijet.protocol.SettingsRequest;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.shard.state.ChangeEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -69,10 +69,10 @@ final class ConfigRoutes {
     private void change(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "scope", "set", "remove", "expected");
-checkSuper(request);
+        checkSuper(request);
         var scope = scope(body);
         var expected = Optional.of(JsonFields.text(body, "expected", "")).filter(_ -> body.hasNonNull("expected"));
-change(request, scope, change(body), expected);
+        change(request, scope, change(body), expected);
         send(response, page());
     }
 
@@ -118,37 +118,41 @@ change(request, scope, change(body), expected);
         var parsed = SettingScope.parse(scope)
                 .orElseThrow(
                         () -> notChanged(400, "'" + scope + "' is not a valid scope: expected " + SettingScope.FORMS));
-        requireApplied(cluster.submitToController(call(parsed, change, expected)).awaitOutcome());
-}
+        requireApplied(
+                cluster.submitToController(call(parsed, change, expected)).awaitOutcome());
+    }
 
-/// Returns the call for a change. `expected` is the digest from its preview.
-private OperatorCall<?> call(SettingScope scope, SettingsChange change, Optional<String> expected) {
-if (!cluster.supportsEdits()) {
-if (expected.isPresent()) throw notChanged(409, "'expected' cannot be checked until the upgrade is finished");
-return new SettingsRequest.ChangeSettings(scope, change);
-}
-var edit = new Edit.AlterSettings(scope, change);
-var digests = new TreeMap<String, String>();
-expected.ifPresent(digest -> digests.put(edit.resource(), digest));
-return new EditCall(edit, new ExpectedState(digests));
-}
+    /// Returns the call for a change. `expected` is the digest from its preview.
+    private OperatorCall<?> call(SettingScope scope, SettingsChange change, Optional<String> expected) {
+        if (!cluster.supportsEdits()) {
+            if (expected.isPresent())
+                throw notChanged(409, "'expected' cannot be checked until the upgrade is finished");
+            return new SettingsRequest.ChangeSettings(scope, change);
+        }
+        var edit = new Edit.AlterSettings(scope, change);
+        var digests = new TreeMap<String, String>();
+        expected.ifPresent(digest -> digests.put(edit.resource(), digest));
+        return new EditCall(edit, new ExpectedState(digests));
+    }
 
     private static void requireApplied(CallOutcome<?> outcome) {
         var hint = "check GET /v1/config, and try again if the settings have not changed";
         switch (outcome) {
-case CallOutcome.Done<?> _ -> {}
-case CallOutcome.Rejected<?>(var reason, var message) -> throw switch (reason) {
-case INVALID -> notChanged(400, message);
-case CONFLICT -> new Problem(409, "Conflict", message, "check the current settings, and try again");
-case OTHER -> notChanged(409, message);
-};
+            case CallOutcome.Done<?> _ -> {}
+            case CallOutcome.Rejected<?>(var reason, var message) ->
+                throw switch (reason) {
+                    case INVALID -> notChanged(400, message);
+                    case CONFLICT -> new Problem(409, "Conflict", message, "check the current settings, and try again");
+                    case OTHER -> notChanged(409, message);
+                };
             case CallOutcome.Unconfirmed<?>(var message) -> throw new Problem(504, "Not confirmed", message, hint);
             case CallOutcome.Unknown<?> _ ->
                 throw new Problem(
                         504,
                         "No answer in time",
                         "the leader of the first broker name did not respond: the settings may or may not have changed",
-                        hint); }
+                        hint);
+        }
     }
 
     private static Problem notChanged(int status, String detail) {

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.protocol.edit.ConfigPatch;
-import io.trijet.protocol.EditCall;
-import io.trijet.protocol.edit.ExpectedState;
-import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.edit.BrokerSelection;
 import static io.trijet.entrance.http.HttpAnswers.send;
 
 import io.helidon.webserver.http.HttpRouting;
@@ -17,9 +11,15 @@ import io.trijet.cluster.activity.NodeEvents;
 import io.trijet.entrance.http.ResetPlanner.Target;
 import io.trijet.protocol.CallOutcome;
 import io.trijet.protocol.CatalogRequest;
+import io.trijet.protocol.EditCall;
 import io.trijet.protocol.PauseGroupCall;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.edit.BrokerSelection;
+import io.trijet.protocol.edit.ConfigPatch;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.ExpectedState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -167,23 +167,25 @@ final class GroupRoutes {
         boolean isPaused = body.path("paused").booleanValue();
         ChangeLog.describe(request, NodeEvents.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
         if (cluster.supportsEdits()) setPaused(group, isPaused);
-else setPausedOnEachShard(group, isPaused);
-send(response, Map.of("paused", isPaused));
-}
+        else setPausedOnEachShard(group, isPaused);
+        send(response, Map.of("paused", isPaused));
+    }
 
-private void setPaused(String group, boolean isPaused) {
-var patch = ConfigPatch.NONE.with("consumeEnable", !isPaused);
-var edit = new Edit.PutGroup(GroupConfig.named(group), patch, Edit.Mode.ALTER, BrokerSelection.PRESENT);
-var outcome = cluster.submitToController(new EditCall(edit, ExpectedState.ANY)).awaitOutcome();
-Problem.requireApplied(outcome, "Not changed", "see the reason; nothing was changed");
-}
+    private void setPaused(String group, boolean isPaused) {
+        var patch = ConfigPatch.NONE.with("consumeEnable", !isPaused);
+        var edit = new Edit.PutGroup(GroupConfig.named(group), patch, Edit.Mode.ALTER, BrokerSelection.PRESENT);
+        var outcome = cluster.submitToController(new EditCall(edit, ExpectedState.ANY))
+                .awaitOutcome();
+        Problem.requireApplied(outcome, "Not changed", "see the reason; nothing was changed");
+    }
 
-private void setPausedOnEachShard(String group, boolean isPaused) {
-var configs = node.known().catalog().groupOnEach(node.known().config().shards(), group);
-var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
-configs.forEach((shard, config) -> asked.put(shard, cluster.submitToController(new PauseGroupCall(shard, config, isPaused))));
-requireAll(asked);
-}
+    private void setPausedOnEachShard(String group, boolean isPaused) {
+        var configs = node.known().catalog().groupOnEach(node.known().config().shards(), group);
+        var asked = new LinkedHashMap<String, ClusterQueries.PendingCall<?>>();
+        configs.forEach((shard, config) ->
+                asked.put(shard, cluster.submitToController(new PauseGroupCall(shard, config, isPaused))));
+        requireAll(asked);
+    }
 
     /// Waits for all parts of a change, by their names. Unless all were rejected, a failure leaves it half done.
     private static void requireAll(Map<String, ClusterQueries.PendingCall<?>> parts) {

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.protocol.edit.Edit;
-import io.trijet.protocol.edit.ExpectedState;
-import io.trijet.protocol.edit.Difference;
-import java.util.Optional;
 import io.trijet.api.answer.DeletionPreview;
 import io.trijet.cluster.retention.ComparedSetting;
 import io.trijet.cluster.retention.RetentionAgreement;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.edit.Difference;
+import io.trijet.protocol.edit.Edit;
+import io.trijet.protocol.edit.ExpectedState;
 import io.trijet.protocol.name.SettingScope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Computes what a change of settings would delete, without applying it. For virtual threads only.
 final class SettingsPreview {
@@ -23,8 +23,8 @@ final class SettingsPreview {
                 .orElseThrow(() -> Problem.wrongParameter(
                         "invalid scope '" + scopeText + "'", "a scope has the form " + SettingScope.FORMS));
         // The digest is taken first, so that a change during the count causes a conflict.
-var expected = digest(cluster, new Edit.AlterSettings(scope, change));
-var retention = node.retention();
+        var expected = digest(cluster, new Edit.AlterSettings(scope, change));
+        var retention = node.retention();
         var after = Problem.checked("GET /v1/config lists the keys", () -> retention.after(scope, change));
         var shortened = shortened(retention.agreement(), after);
         var shards = node.config().shards();
@@ -37,15 +37,16 @@ var retention = node.retention();
                     .flatMap(forecast -> cluster.node().deletedBy(forecast, after))
                     .ifPresent(messages -> counts.add(new DeletionPreview.Count(shard, messages)));
         }
-        return new DeletionPreview(shortened, shards, counts, expected); }
+        return new DeletionPreview(shortened, shards, counts, expected);
+    }
 
-/// Returns the digest of the edited scope on this node, or empty if the leader may be unable to check it.
-private static Optional<String> digest(ClusterQueries cluster, Edit.AlterSettings edit) {
-if (!cluster.supportsEdits()) return Optional.empty();
-var values = cluster.node().known().catalog().settings().of(edit.scope());
-var state = ExpectedState.of(List.of(new Difference.OfValues(edit.resource(), values, values)));
-return Optional.ofNullable(state.digests().get(edit.resource()));
-}
+    /// Returns the digest of the edited scope on this node, or empty if the leader may be unable to check it.
+    private static Optional<String> digest(ClusterQueries cluster, Edit.AlterSettings edit) {
+        if (!cluster.supportsEdits()) return Optional.empty();
+        var values = cluster.node().known().catalog().settings().of(edit.scope());
+        var state = ExpectedState.of(List.of(new Difference.OfValues(edit.resource(), values, values)));
+        return Optional.ofNullable(state.digests().get(edit.resource()));
+    }
 
     private static List<DeletionPreview.Shortened> shortened(RetentionAgreement before, RetentionAgreement after) {
         var shortened = new ArrayList<DeletionPreview.Shortened>();
