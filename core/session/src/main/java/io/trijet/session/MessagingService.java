@@ -65,7 +65,7 @@ import java.util.function.Supplier;
 /// with `authentication = enforcing`, the signature is verified when a call begins, before an unauthenticated client's
 /// request is read, and again, with the permissions, for each request, so that a stream does not outlive its user.
 public final class MessagingService implements CallService {
-    /// No shard can have this name.
+    /// The name of the session lane. It is not a valid shard name, so it cannot clash with a shard's lane.
     private static final String LANE = "version 5 sessions";
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -83,7 +83,7 @@ public final class MessagingService implements CallService {
     private final UnorderedGroups unordered;
     private final HealthChecks health;
 
-    /// `isReady` is what health checks report.
+    /// Creates the service. `isReady` supplies the state that health checks report.
     public MessagingService(NodeParts node, BooleanSupplier isReady) {
         var config = node.config();
         var limits = config.settings().protocol();
@@ -123,7 +123,7 @@ public final class MessagingService implements CallService {
         });
     }
 
-    /// What an operator should see to.
+    /// Returns the warnings that need an operator's attention.
     public List<String> warnings() {
         return unordered.warnings();
     }
@@ -154,7 +154,7 @@ public final class MessagingService implements CallService {
                 .map(why -> Statuses.of(Code.UNAUTHORIZED, why));
     }
 
-    /// While the node does not know the cluster's users yet, the request waits.
+    /// Authorizes the request and serves it. The request waits until the node has loaded the cluster's users.
     private void admit(Message request, Call call) {
         if (call.isOver()) return;
         if (!access.isEnforcing() || !call.method().isMessaging()) serve(request, call);
@@ -206,7 +206,7 @@ public final class MessagingService implements CallService {
                 .build());
     }
 
-    /// Parses on the transport's thread, and continues on the lane.
+    /// Parses a call's requests on the transport's thread, and passes them to the session lane.
     private final class Listener implements CallListener {
         private final Call call;
 

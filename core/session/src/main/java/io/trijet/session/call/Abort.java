@@ -23,7 +23,7 @@ public enum Abort {
         return number;
     }
 
-    /// The one that stands for a code of RocketMQ.
+    /// Maps a RocketMQ status code to a gRPC status code.
     static Abort of(Code code) {
         return switch (code) {
             case UNAUTHORIZED -> PERMISSION_DENIED;

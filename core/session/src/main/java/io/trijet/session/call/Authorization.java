@@ -10,8 +10,8 @@ import java.util.Optional;
 final class Authorization {
     private Authorization() {}
 
-    /// `time` is the header that was signed, by the client's own clock: it is not compared with this one's. Empty if
-    /// the client names no user.
+    /// Parses the header; returns empty if it names no user. `time` is the signed date header. It comes from the
+    /// client's clock and is not checked against this node's.
     static Optional<SignedText> read(String header, String time) {
         var parts = new HashMap<String, String>();
         for (var part : header.substring(header.indexOf(' ') + 1).split(",", -1)) {
@@ -21,7 +21,7 @@ final class Authorization {
                         part.substring(0, equals).strip(),
                         part.substring(equals + 1).strip());
         }
-        // More may follow the user: a region, a service.
+        // A region and a service may follow the user name.
         var user = parts.getOrDefault("Credential", "").split("/", 2)[0];
         return user.isEmpty()
                 ? Optional.empty()

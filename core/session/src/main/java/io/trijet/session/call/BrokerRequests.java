@@ -35,17 +35,17 @@ public final class BrokerRequests {
         this.lane = lane;
     }
 
-    /// All broker names that clients know now. The first one answers for the whole cluster.
+    /// Returns all broker names that are currently visible to clients. The first one serves cluster-wide requests.
     public List<String> brokerNames() {
         return shards.get();
     }
 
-    /// Asks one broker name for a call. No result may come once the call is over.
+    /// Submits a request to one broker name on behalf of a call. If the call ends first, `then` might never run.
     public void ask(Call call, String brokerName, Request.Encodable request, Consumer<Result> then) {
         ask(call, brokerName, () -> request, then);
     }
 
-    /// The same with a request that depends on the time at which it is made.
+    /// Submits a request that is rebuilt for each attempt, because it depends on the current time.
     public void ask(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
         Runnable[] hangUp = {() -> {}};
         submit(
@@ -57,7 +57,7 @@ public final class BrokerRequests {
                     call.whenOver(listener);
                 },
                 result -> call.post(() -> {
-                    // A receive may ask hundreds of times.
+                    // Remove the listener, because one receive may submit hundreds of requests.
                     call.forget(hangUp[0]);
                     if (call.isOver() || !isWorthAnother(result, call.leftNanos())) then.accept(result);
                     else
@@ -68,7 +68,7 @@ public final class BrokerRequests {
                 }));
     }
 
-    /// Asks on behalf of a client that does not wait for the result.
+    /// Submits a request on behalf of a client that does not wait for the result.
     public void askAfterwards(Caller caller, String brokerName, Request.Encodable request, Consumer<Result> then) {
         askUntil(lane.nanos() + Call.USUAL_TIMEOUT_NANOS, caller, brokerName, request, then);
     }
@@ -87,7 +87,7 @@ public final class BrokerRequests {
                 }));
     }
 
-    /// `whenOver` takes what is to be done when nobody waits any more.
+    /// Submits one attempt. `whenOver` registers the action that cancels it once the result is no longer needed.
     private void submit(
             Caller caller,
             String brokerName,
@@ -101,12 +101,13 @@ public final class BrokerRequests {
         else router.submit(request, shard, caller.principal(), pending, pending);
     }
 
-    /// Registers a client with this node. The broker knows it by `session` from then on. `reply` runs on any thread.
+    /// Registers a client with this node. From then on, `session` identifies the client to the broker. `reply` may
+    /// run on any thread.
     public void register(Caller caller, Heartbeat heartbeat, Connection session, Consumer<Result> reply) {
         router.submit(new ConsumerRequest.SendHeartbeat(heartbeat), 0, caller.principal(), session, reply);
     }
 
-    /// Whether there was no leader, or the outcome is unknown.
+    /// Returns whether the request failed because there was no leader, or its outcome is unknown.
     public static boolean isTransient(Result result) {
         return result.code() == ResponseCode.SERVICE_NOT_AVAILABLE || result.code() == ResponseCode.GO_AWAY;
     }

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Its steps are guarded: if one throws, the call fails with an error.
 public final class Call {
-    /// A client that names no deadline gives up after this time. It is also the default of all official clients.
+    /// The timeout assumed for a client that sends no deadline. It is also the default of all official clients.
     public static final long USUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /// No call is worked on for longer, whatever its deadline.
+    /// The maximum timeout of a call, regardless of the client's deadline.
     private static final long MAX_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// Left for the answer's way.
+    /// The part of the timeout that is reserved for the response to reach the client.
     private static final long WAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final Status FAILED = Statuses.of(Code.INTERNAL_SERVER_ERROR, "internal error; see the node's log");
@@ -34,13 +34,13 @@ public final class Call {
     private final List<Runnable> whenOver = new ArrayList<>();
     private Runnable whenCutOff = () -> {};
 
-    /// Written before the call reaches the lane.
+    /// How long the call waited before its headers were read. Written before the call reaches the lane.
     private long waitedNanos;
 
     private boolean isOver;
     private boolean isCancelled;
 
-    /// Any thread.
+    /// Creates a call whose timeout starts now. May be called from any thread.
     public Call(SessionLane lane, Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
         this.lane = lane;
         this.method = method;
@@ -58,49 +58,51 @@ public final class Call {
         return caller;
     }
 
-    /// How long an answer is still of use.
+    /// Returns the time left to send a response that reaches the client before its deadline.
     public long leftNanos() {
         return deadlineNanos - lane.nanos();
     }
 
-    /// Whether the client has given up by now, although this node may not have noticed.
+    /// Returns whether the client's deadline has passed, even if no cancellation has arrived yet.
     public boolean isTooLate() {
         return leftNanos() < -WAY_NANOS;
     }
 
-    /// The time that its client gave it. Any thread.
+    /// Returns the call's total timeout. Thread-safe.
     public long timeoutNanos() {
         return deadlineNanos + WAY_NANOS - beganNanos;
     }
 
-    /// Notes that its client made the call so long ago, which may be before its headers were read.
+    /// Records that the client started the call `nanos` ago, which may be before its headers were read.
     public void noteWait(long nanos) {
         waitedNanos = Math.max(0, nanos - (lane.nanos() - beganNanos));
     }
 
-    /// Whether two thirds of its time have passed.
+    /// Returns whether two thirds of the call's timeout have elapsed.
     public boolean isRunningOut() {
         return 3 * (leftNanos() - waitedNanos) < deadlineNanos - beganNanos;
     }
 
-    /// Whether it is answered or cancelled.
+    /// Returns whether the call has been completed or cancelled.
     public boolean isOver() {
         return isOver;
     }
 
-    // ---- its steps
+    // ---- steps
 
-    /// Runs a step at once. Any thread, if the step touches nothing that the lane owns.
+    /// Runs a step immediately, and fails the call if it throws. May be called from any thread if the step touches
+    /// no state owned by the lane.
     public void guard(Runnable step) {
         if (!lane.run(step)) lane.post(() -> reject(FAILED));
     }
 
-    /// Any thread.
+    /// Runs a guarded step on the session lane. Thread-safe.
     public void post(Runnable step) {
         lane.lane().post(() -> guard(step));
     }
 
-    /// The same for a request of the client, which is rejected if the lane is full.
+    /// Posts the step that handles a client request, or rejects the call as busy if the lane's queue is full.
+    /// Thread-safe.
     public void offer(Runnable step) {
         if (!lane.lane().offer(() -> guard(step)))
             post(() -> reject(Code.TOO_MANY_REQUESTS, "[OVERLOAD] the broker is busy; try again"));
@@ -110,25 +112,25 @@ public final class Call {
         return lane.lane().at(lane.nanos() + delayNanos, () -> guard(step));
     }
 
-    /// Runs `then` when the call is answered or cancelled, at once if it is.
+    /// Runs `then` when the call is completed or cancelled, or immediately if it has already ended.
     public void whenOver(Runnable then) {
         if (isOver) then.run();
         else whenOver.add(then);
     }
 
-    /// Removes a listener of `whenOver`.
+    /// Removes a listener that was added with `whenOver`.
     void forget(Runnable then) {
         whenOver.remove(then);
     }
 
-    /// Runs `then` if the client does not get the whole answer. One listener.
+    /// Sets the single listener that runs if the client does not receive the complete response.
     public void whenCutOff(Runnable then) {
         whenCutOff = then;
     }
 
-    // ---- its answer
+    // ---- responses
 
-    /// On a stream, which stays open.
+    /// Sends a message on the response stream, and leaves the stream open.
     public void send(MessageLite message) {
         if (!isOver) responder.send(message);
     }
@@ -151,14 +153,14 @@ public final class Call {
         reject(Statuses.of(code, why));
     }
 
-    /// Answers with nothing but this status.
+    /// Ends the call with a response that contains only this status.
     public void reject(Status status) {
         if (isOver) return;
         method.reject(responder, status);
         end();
     }
 
-    /// The client has hung up, or its answer could not be sent.
+    /// Cancels the call because the client has abandoned it or the response could not be sent.
     public void cancel() {
         if (isCancelled) return;
         isCancelled = true;

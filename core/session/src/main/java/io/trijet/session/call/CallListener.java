@@ -3,12 +3,13 @@ package io.trijet.session.call;
 
 /// Receives the client's events for one call. Thread-safe.
 public interface CallListener {
-    /// One request, which the listener keeps. The next one of a stream waits for `Responder.readNext`.
+    /// Called with each request; the listener takes ownership of `bytes`. A stream's next request is not delivered
+    /// until `Responder.readNext` is called.
     void request(byte[] bytes);
 
-    /// The client of a stream sends no more requests.
+    /// Called when the client has finished sending requests on a stream.
     void halfClose();
 
-    /// The call has ended before the client had its whole answer.
+    /// Called when the call ends before the client has received the complete response.
     void cancel();
 }

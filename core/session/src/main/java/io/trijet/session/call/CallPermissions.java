@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 public final class CallPermissions {
     private CallPermissions() {}
 
-    /// Throws for a request that has no rule here, so that a new call is not served until it has one.
+    /// Returns the permissions that the request needs. Throws for a request type without a rule, so that a new call
+    /// cannot be served unchecked.
     public static List<RequiredAccess> of(Object request) {
         return switch (request) {
             case QueryRouteRequest route ->
@@ -72,7 +73,8 @@ public final class CallPermissions {
         return List.of(RequestPermissions.toGroup(group.getName(), SUB));
     }
 
-    /// As for remoting clients, a group's consumers may write to its retry topic.
+    /// Returns the permissions needed to send to the topics. As with remoting clients, a group's consumers may
+    /// write to its retry topic.
     private static List<RequiredAccess> publish(Stream<Resource> topics) {
         return topics.map(Resource::getName)
                 .distinct()

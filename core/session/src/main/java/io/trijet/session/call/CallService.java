@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /// The service to which a transport passes its calls. Thread-safe.
 @FunctionalInterface
 public interface CallService {
-    /// A call begins, before any request of it is read. It may be rejected at once. `timeoutNanos` is how long the
-    /// client waits.
+    /// Called when a call starts, before any of its requests is read. May reject the call immediately.
+    /// `timeoutNanos` is the client's timeout.
     CallListener open(Method method, Caller caller, OptionalLong timeoutNanos, Responder responder);
 }

@@ -11,9 +11,10 @@ import java.util.function.UnaryOperator;
 
 /// The client that makes a call, as the call's headers describe it.
 public record Caller(Principal principal, GrpcClientConnection connection) {
-    /// `headers` returns the value of a header, or an empty text.
+    /// Reads the caller from a call's headers. `headers` returns a header's value, or an empty string if it is
+    /// absent.
     public static Caller of(GrpcClientConnection connection, UnaryOperator<String> headers) {
-        // The Node.js client calls its language HTTP.
+        // The Node.js client reports its language as HTTP.
         var language = headers.apply("user-agent").startsWith("grpc-node-js")
                 ? Language.NODE_JS
                 : language(headers.apply("x-mq-language"));
@@ -48,7 +49,7 @@ public record Caller(Principal principal, GrpcClientConnection connection) {
         return connection.remote();
     }
 
-    /// Approximate memory use.
+    /// Returns the approximate memory use.
     public int roughBytes() {
         int proof = principal
                 .proof()

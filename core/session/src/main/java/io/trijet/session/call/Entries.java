@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /// The limit on the entries of one call: messages to send, or to acknowledge. Pure.
 public final class Entries {
-    /// Official clients put one entry into a call.
+    /// The maximum number of entries in a call. Official clients send one.
     public static final int MAX_COUNT = 1024;
 
     private Entries() {}
 
-    /// Why a call with `count` entries is rejected as a whole; empty if it is accepted.
+    /// Returns the error that rejects the whole call if `count` exceeds the limit; otherwise empty.
     public static Optional<Status> fault(int count) {
         if (count <= MAX_COUNT) return Optional.empty();
         return Optional.of(Statuses.of(

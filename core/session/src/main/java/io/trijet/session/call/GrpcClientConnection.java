@@ -5,7 +5,7 @@ import io.trijet.dispatch.overload.SendBacklog;
 import io.trijet.environment.Address;
 import io.trijet.shard.request.CloseListeners;
 
-/// One network connection of a version 5 client, for state that outlives a call. Any thread.
+/// One network connection of a version 5 client, for state that outlives a call. Thread-safe.
 public final class GrpcClientConnection {
     private final Address remote;
     private final boolean isTls;
@@ -30,7 +30,7 @@ public final class GrpcClientConnection {
         return isTls;
     }
 
-    /// Owned by the transport's thread.
+    /// Returns the connection's send backlog, which only the transport's thread may use.
     public SendBacklog backlog() {
         return backlog;
     }
@@ -39,7 +39,7 @@ public final class GrpcClientConnection {
         return closings.hasEnded();
     }
 
-    /// Called by its transport.
+    /// Called by the transport when the connection has closed.
     public void closed() {
         closings.end();
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 public final class MessageClasses {
     private MessageClasses() {}
 
-    /// Not on an event loop.
+    /// Initialises the classes of all requests and responses. Must not be called on an event loop.
     public static void initialise() {
         var seen = new HashSet<Descriptor>();
         for (var method : Method.values()) {

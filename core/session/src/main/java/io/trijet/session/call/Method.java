@@ -78,12 +78,12 @@ public enum Method {
         return Map.copyOf(all);
     }
 
-    /// The method with this HTTP path.
+    /// Returns the method with this HTTP path, if any.
     public static Optional<Method> at(String path) {
         return Optional.ofNullable(BY_PATH.get(path));
     }
 
-    /// The first method that takes this request.
+    /// Returns the first method that accepts this type of request.
     public static Method of(Message request) {
         return Stream.of(values())
                 .filter(method -> method.request.getClass().isInstance(request))
@@ -100,22 +100,23 @@ public enum Method {
         return "/" + service.getFullName() + "/" + method.getName();
     }
 
-    /// The default instance of its requests.
+    /// Returns the default instance of the request type.
     public Message request() {
         return request;
     }
 
-    /// The default instance of its responses.
+    /// Returns the default instance of the response type.
     public Message response() {
         return response;
     }
 
-    /// Whether the client sends any number of requests.
+    /// Returns whether the client sends a stream of requests.
     public boolean isStream() {
         return this == TELEMETRY || this == SERVER_REFLECTION_INFO;
     }
 
-    /// Whether it is one of RocketMQ's. The others are gRPC's own, and need neither a client id nor a user.
+    /// Returns whether the method belongs to RocketMQ's messaging service. The others are standard gRPC services,
+    /// which need neither a client id nor a user.
     public boolean isMessaging() {
         return this != CHECK && this != WATCH && this != SERVER_REFLECTION_INFO;
     }

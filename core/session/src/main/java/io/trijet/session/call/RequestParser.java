@@ -12,12 +12,12 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Parses gRPC requests within a bound on their fields. Any thread.
+/// Parses gRPC requests, with a limit on the number of fields. Thread-safe.
 ///
 /// A field of two bytes can become an object of fifty, so the limit on a request's size alone does not bound its
 /// memory. Unknown fields are dropped for the same reason.
 public final class RequestParser {
-    /// Of one request, at all levels.
+    /// The maximum number of fields in one request, including nested fields.
     public static final int MAX_FIELDS = 65_536;
 
     private static final int MIN_FIELD_BYTES = 2;
@@ -25,7 +25,8 @@ public final class RequestParser {
 
     private RequestParser() {}
 
-    /// Empty for a request that is malformed or has too many fields. The bodies of its messages are views of `request`.
+    /// Parses a request; returns empty if it is malformed or has too many fields. Message bodies in the result are
+    /// views of `request`.
     public static Optional<Message> parse(Method method, byte[] request) {
         var bytes = UnsafeByteOperations.unsafeWrap(request);
         var type = method.request();
@@ -42,7 +43,8 @@ public final class RequestParser {
         }
     }
 
-    /// About how much heap `parse` adds to the request's bytes; nothing for a request that it rejects.
+    /// Estimates the heap that `parse` allocates in addition to the request's bytes. Returns 0 for a request that
+    /// `parse` rejects.
     public static long objectBytes(Method method, byte[] request) {
         try {
             int count = countFields(
@@ -53,8 +55,9 @@ public final class RequestParser {
         }
     }
 
-    /// Stops beyond `MAX_FIELDS`. Recurses only as deep as the contract nests its types, none of which contains itself.
-    /// The contract has no protobuf groups, so the fields in one are unknown.
+    /// Counts fields, stopping once the count exceeds `MAX_FIELDS`. The recursion is bounded because the schema has
+    /// no recursive types. The schema has no protobuf groups either, so fields inside a group are treated as
+    /// unknown.
     private static int countFields(CodedInputStream input, Descriptor type) throws IOException {
         int count = 0;
         int groupDepth = 0;

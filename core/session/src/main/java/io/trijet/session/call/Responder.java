@@ -12,9 +12,9 @@ public interface Responder {
     /// Sends the last messages, and ends the call. If they cannot all be sent, the call is cancelled.
     void finish(List<? extends MessageLite> messages);
 
-    /// Ends the call with an error of gRPC itself.
+    /// Ends the call with a gRPC error status.
     void abort(Abort code, String why);
 
-    /// The next request of a stream may be read. Until then the client is held back.
+    /// Allows the stream's next request to be read. Until then, the client is subject to backpressure.
     void readNext();
 }

@@ -40,12 +40,12 @@ public final class SessionLane {
         return clock.wallMillis();
     }
 
-    /// Runs `task` after the other work that is ready. On the lane.
+    /// Runs `task` after the other work that is ready. Must be called on the lane.
     public void yieldThen(Runnable task) {
         lane.yieldThen(() -> run(task));
     }
 
-    /// Runs work that belongs to no call. Any thread.
+    /// Posts a task that does not belong to a call. Thread-safe.
     public void post(Runnable task) {
         lane.post(() -> run(task));
     }
@@ -54,7 +54,7 @@ public final class SessionLane {
         lane.at(nanos() + delayNanos, () -> run(task));
     }
 
-    /// Also after a run that has thrown.
+    /// Runs `task` every second, even after a run has thrown.
     public void everySecond(Runnable task) {
         after(TimeUnit.SECONDS.toNanos(1), () -> {
             everySecond(task);
@@ -62,7 +62,7 @@ public final class SessionLane {
         });
     }
 
-    /// False if the task has thrown. Any thread.
+    /// Runs `task` on the calling thread, and returns false if it throws. Thread-safe.
     boolean run(Runnable task) {
         return guard.run("gRPC call", task);
     }

@@ -18,7 +18,7 @@ public final class Statuses {
         return Status.newBuilder().setCode(code).setMessage(message).build();
     }
 
-    /// The one that stands for a result of the broker.
+    /// Maps a broker result to a status.
     public static Status of(Result result) {
         if (result.code() == ResponseCode.SUCCESS) return OK;
         if (result instanceof Result.Unknown) return of(Code.PROXY_TIMEOUT, "no leader responded in time; try again");
@@ -27,7 +27,7 @@ public final class Statuses {
                 String.valueOf(result.remark()));
     }
 
-    /// Of a call whose entries ended with `statuses`.
+    /// Returns a call's overall status, given the statuses of its entries.
     public static Status summary(List<Status> statuses) {
         if (statuses.isEmpty()) return OK;
         for (var status : statuses)

@@ -15,8 +15,8 @@ public final class Times {
 
     private Times() {}
 
-    /// Limited to the years 1 to 9999: a client rejects a whole response that has another time, and remoting producers
-    /// can store any.
+    /// Converts epoch milliseconds to a timestamp, clamped to the years 1 to 9999. Remoting producers can store any
+    /// time, and a client rejects the whole response if a timestamp is out of range.
     public static Timestamp point(long wantedMillis) {
         long millis = Math.clamp(wantedMillis, MIN_MILLIS, MAX_MILLIS);
         return Timestamp.newBuilder()

@@ -20,7 +20,7 @@ import java.util.List;
 final class ClientHeartbeats {
     private ClientHeartbeats() {}
 
-    /// From the settings on a telemetry stream. A producer's groups are named after its topics.
+    /// Builds a heartbeat from the settings on a telemetry stream. A producer's groups are named after its topics.
     static Heartbeat of(String clientId, Settings settings) {
         if (settings.hasPublishing()) {
             var topics = settings.getPublishing().getTopicsList().stream()
@@ -35,12 +35,13 @@ final class ClientHeartbeats {
                 clientId, settings.getClientType(), settings.getSubscription().getGroup(), subscriptions);
     }
 
-    /// Of a consumer that has no stream at this node.
+    /// Builds a heartbeat for a consumer that has no telemetry stream to this node.
     static Heartbeat of(String clientId, ClientType type, Resource group) {
         return consumer(clientId, type, group, List.of());
     }
 
-    /// With the topic of a receive of its group among the subscriptions.
+    /// Returns `before` with a subscription to the request's topic added, if it lacks one and the consumer group
+    /// matches.
     static Heartbeat subscribed(Heartbeat before, ReceiveMessageRequest request) {
         if (before.consumers().isEmpty()) return before;
         var known = before.consumers().getFirst();

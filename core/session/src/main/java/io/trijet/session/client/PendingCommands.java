@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The commands that were sent to one client and wait for its response. Owned by the session lane.
+/// The commands that were sent to one client and await its response. Owned by the session lane.
 ///
-/// Each command gets one reply: the client's, or a rejection when its time is over.
+/// Each command gets one reply: the client's, or a rejection when it times out.
 final class PendingCommands {
     private static final int MAX_COUNT = 8;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -31,8 +31,8 @@ final class PendingCommands {
         this.lane = lane;
     }
 
-    /// `fill` gets the empty command and its nonce. The nonce includes the time, so that a late response cannot match a
-    /// command of the client's next session.
+    /// Sends a command, which `fill` builds from an empty builder and a nonce. The nonce includes the time, so that
+    /// a late response cannot match a command of the client's next session.
     void send(Optional<Call> stream, BiConsumer<TelemetryCommand.Builder, String> fill, Consumer<Reply> then) {
         if (stream.isEmpty())
             then.accept(new Reply.Rejected(ResponseCode.CONSUMER_NOT_ONLINE, "the consumer has no telemetry stream"));
@@ -49,12 +49,12 @@ final class PendingCommands {
         }
     }
 
-    /// Ignores anything but a response to a pending command.
+    /// Completes the pending command that `response` belongs to. Ignores any other message.
     void received(TelemetryCommand response) {
         var stacks = response.getThreadStackTrace();
         var nonce = switch (response.getCommandCase()) {
             case VERIFY_MESSAGE_RESULT -> response.getVerifyMessageResult().getNonce();
-            // The Node.js client responds with the command.
+            // The Node.js client responds with the command type instead of the result type.
             case VERIFY_MESSAGE_COMMAND -> response.getVerifyMessageCommand().getNonce();
             default -> stacks.getNonce();
         };

@@ -42,12 +42,12 @@ import org.jspecify.annotations.Nullable;
 /// Owned by the session lane. The broker calls the methods of `SessionConnection`, from its own lanes.
 final class Session implements SessionConnection {
     private static final int FIXED_BYTES = 640;
-    /// A stream's call, and the settings in both directions.
+    /// The estimated fixed heap size of a stream: its call, and the settings received and sent.
     private static final int STREAM_BYTES = 800;
-    /// A topic in the settings.
+    /// The estimated heap size of each topic in the settings.
     private static final int TOPIC_BYTES = 300;
 
-    /// What a client asked for on a stream, and what it was last sent there.
+    /// A telemetry stream, with the settings that the client requested and the settings last sent to it.
     static final class Stream {
         final Call call;
         final Settings wanted;
@@ -68,10 +68,10 @@ final class Session implements SessionConnection {
     private final Consumer<Session> whenExpired;
     private final CloseListeners closings = new CloseListeners();
 
-    /// The last one has the latest settings, and gets the commands.
+    /// The open telemetry streams. The last entry has the latest settings, and is used to send commands.
     private final SequencedMap<Call, Stream> streams = new LinkedHashMap<>();
 
-    /// Registrations that wait for their result.
+    /// The registration requests in flight.
     private final Set<PendingResult> pending = new LinkedHashSet<>();
 
     private final PendingCommands commands;
@@ -96,7 +96,7 @@ final class Session implements SessionConnection {
         account();
     }
 
-    /// Approximate memory use of a stream with these settings.
+    /// Returns the approximate memory use of a stream with these settings.
     static long streamBytes(Call call, Settings wanted) {
         long bytes = STREAM_BYTES + call.caller().roughBytes() + 2L * wanted.getSerializedSize();
         for (var each : wanted.getSubscription().getSubscriptionsList())
@@ -104,13 +104,13 @@ final class Session implements SessionConnection {
         return bytes + (long) TOPIC_BYTES * wanted.getPublishing().getTopicsCount();
     }
 
-    /// What this stream takes now; 0 if it is not one of this session's.
+    /// Returns the stream's current memory use, or 0 if it does not belong to this session.
     long bytesOf(Call call) {
         var stream = streams.get(call);
         return stream == null ? 0 : stream.bytes;
     }
 
-    /// The settings of this stream, if it is one of this session's.
+    /// Returns the settings requested on the stream, or empty if it does not belong to this session.
     Optional<Settings> settingsOf(Call call) {
         return Optional.ofNullable(streams.get(call)).map(stream -> stream.wanted);
     }
@@ -141,14 +141,14 @@ final class Session implements SessionConnection {
         return stream;
     }
 
-    /// False if the stream was not one of this session's.
+    /// Removes the stream; returns false if it did not belong to this session.
     boolean detach(Call call) {
         streamsBytes -= bytesOf(call);
         account();
         return streams.remove(call) != null;
     }
 
-    /// True if the client was not known to subscribe to the topic of this receive.
+    /// Adds the request's topic to the client's subscriptions; returns true if the subscription is new.
     boolean subscribe(ReceiveMessageRequest request) {
         var before = heartbeat;
         heartbeat = ClientHeartbeats.subscribed(before, request);
@@ -186,8 +186,8 @@ final class Session implements SessionConnection {
                 }));
     }
 
-    /// Whether the session goes on after this result of `register`. A busy broker keeps what was registered before, and
-    /// a later heartbeat adds the rest.
+    /// Returns whether the session continues after this result of `register`. A busy broker keeps the earlier
+    /// registration, and a later heartbeat adds what is missing.
     boolean survives(Result result) {
         return result.code() == ResponseCode.SUCCESS || (wasRegistered && result.code() == ResponseCode.SYSTEM_BUSY);
     }
@@ -204,12 +204,14 @@ final class Session implements SessionConnection {
         return closings.hasEnded();
     }
 
-    /// Whether there is no reason to keep it: it has no stream, and the connection that it last used is closed.
+    /// Returns whether the session can be discarded: it has ended, or it has no stream and its latest connection is
+    /// closed.
     boolean isAbandoned() {
         return hasEnded() || (streams.isEmpty() && caller.connection().isClosed());
     }
 
-    /// Ends the registration. Its streams stay open: the Node.js client would reopen them after it has shut down.
+    /// Ends the registration. The streams stay open, because the Node.js client would reopen them even after
+    /// shutdown.
     void end() {
         closings.end();
         account();
@@ -221,7 +223,7 @@ final class Session implements SessionConnection {
         unanswered.forEach(each -> each.close("the session has ended"));
     }
 
-    // ---- what the broker calls
+    // ---- called by the broker
 
     @Override
     public Address remote() {
@@ -276,8 +278,8 @@ final class Session implements SessionConnection {
         lane.post(() -> whenExpired.accept(this));
     }
 
-    /// The client finds its streams ended, and opens new ones. Those that wait for their settings learn of the end from
-    /// their registration.
+    /// Ends the session and its streams, so that the client opens new ones. Streams that are still waiting for
+    /// their settings end when their pending registration fails.
     @Override
     public void close(String why) {
         lane.post(() -> {

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 /// session, and so do a consumer's heartbeats and receives, because some clients do not reopen a stream for minutes.
 /// Every call keeps the session registered. Only the broker's registry decides when an idle client expires.
 public final class Sessions {
-    /// A client whose heartbeats go to another node is registered again by its first call after this time.
+    /// The age at which any call refreshes a client's registration, since its heartbeats may go to another node.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -56,7 +56,8 @@ public final class Sessions {
     private final MemoryAccount memory;
     private final Map<ClientKey, Session> byClient = new LinkedHashMap<>();
 
-    /// `ordersNewGroups`: whether a consumer can create its group, and `NewGroupRule` decides on its order.
+    /// Creates an empty session table. `ordersNewGroups` returns whether consumers can create their groups, with
+    /// `NewGroupRule` deciding whether a new group is ordered.
     public Sessions(
             SessionLane lane,
             BrokerRequests broker,
@@ -76,8 +77,8 @@ public final class Sessions {
 
     // ---- telemetry streams
 
-    /// A client sends its settings at the start, for each further topic of a producer, and again every few minutes.
-    /// They are answered once the client is registered and its group exists.
+    /// Handles a message on a telemetry stream. A client sends its settings at startup, for each new topic of a
+    /// producer, and every few minutes. The response is sent once the client is registered and its group exists.
     public void command(TelemetryCommand command, Call call) {
         var wanted = command.getSettings();
         if (!command.hasSettings()) received(command, call);
@@ -90,15 +91,15 @@ public final class Sessions {
         else settle(wanted, call);
     }
 
-    /// Settings that a stream repeats always fit.
+    /// Returns whether the settings fit in the memory budget. A stream's unchanged settings always fit.
     private boolean hasRoom(Settings wanted, Call call) {
         var session = byClient.get(call.caller().client());
         long growth = Session.streamBytes(call, wanted) - (session == null ? 0 : session.bytesOf(call));
         return growth <= 0 || memory.hasRoom(growth);
     }
 
-    /// An error would end the stream, and with it the session. So a stream that has settings keeps them, until its
-    /// client repeats the new ones.
+    /// Rejects settings that exceed the memory budget. A stream that already has settings keeps them until the
+    /// client resends the new ones, because an error would end both the stream and the session.
     private void rejectGrowth(Call call) {
         var why = memory.reject();
         Optional.ofNullable(byClient.get(call.caller().client()))
@@ -123,7 +124,8 @@ public final class Sessions {
         registerAndAwaitGroup(session, call, result -> call.guard(() -> settled(session, stream, result)));
     }
 
-    /// A new stream waits for a node that does not serve yet, because some clients would not reopen it for minutes.
+    /// Responds to a stream's settings once registration has finished. Retries while the node is not serving yet,
+    /// because some clients would not reopen a failed stream for minutes.
     private void settled(Session session, Session.Stream stream, Result result) {
         var call = stream.call;
         var outcome = session.survives(result) && session.hasEnded() ? ENDED : result;
@@ -142,7 +144,7 @@ public final class Sessions {
         return Statuses.of(BrokerRequests.isTransient(rejection) ? new Result.Unknown("") : rejection);
     }
 
-    /// Unless the client has these already.
+    /// Sends the effective settings on the stream, unless they are unchanged since they were last sent.
     private void sendSettings(Session.Stream stream) {
         var wanted = stream.wanted;
         var name = wanted.getSubscription().getGroup().getName();
@@ -162,7 +164,7 @@ public final class Sessions {
         return type == ClientType.LITE_PUSH_CONSUMER || type == ClientType.LITE_SIMPLE_CONSUMER;
     }
 
-    /// The time-out for requests that the client has named in its settings.
+    /// Returns the request timeout from the client's settings, or the default if it has sent none.
     public long requestTimeoutNanos(Caller caller) {
         return Optional.ofNullable(byClient.get(caller.client()))
                 .flatMap(Session::latestStream)
@@ -174,8 +176,8 @@ public final class Sessions {
 
     // ---- other calls
 
-    /// A producer without a stream is not registered: it could not receive transaction checks. A client whose retry
-    /// policy has changed gets its settings again.
+    /// Registers the client, and resends its settings if they have changed, such as its retry policy. A producer
+    /// without a stream is not registered, because it could not receive transaction checks.
     public void heartbeat(HeartbeatRequest request, Call call) {
         var caller = call.caller();
         if (isLite(request.getClientType())) call.reject(Code.UNSUPPORTED, LITE);
@@ -199,8 +201,8 @@ public final class Sessions {
         call.answer(HeartbeatResponse.newBuilder().setStatus(status).build());
     }
 
-    /// A consumer asks for messages, which `then` looks for. Its settings may name that topic only minutes later, and
-    /// until then the group's lag would leave it out.
+    /// Registers the consumer's subscription to the requested topic, and runs `then` to serve the receive. The
+    /// consumer's settings may list the topic only minutes later, and until then the group's lag would omit it.
     public void receives(Call call, ReceiveMessageRequest request, Runnable then) {
         var caller = call.caller();
         var type = request.getAutoRenew() ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER;
@@ -210,7 +212,8 @@ public final class Sessions {
             return;
         }
         if (!memory.hasRoom(FilterSizes.of(request.getFilterExpression()))) {
-            // The consumer goes on without registering, unless its subscriptions decide on a new group's order.
+            // Serve the consumer without registering it, unless its subscriptions decide whether a new group is
+            // ordered.
             if (catalog.get().whole().group(request.getGroup().getName()) != null) then.run();
             else call.reject(Code.TOO_MANY_REQUESTS, memory.reject());
             return;
@@ -228,7 +231,7 @@ public final class Sessions {
         }
     }
 
-    /// The client makes any call.
+    /// Called for every call of a client. Refreshes its registration once it is `REFRESH_NANOS` old.
     public void calls(Caller caller) {
         var session = byClient.get(caller.client());
         if (session != null && lane.nanos() - session.registeredNanos() >= REFRESH_NANOS)
@@ -240,7 +243,7 @@ public final class Sessions {
         if (session != null) end(session);
     }
 
-    // ---- the table
+    // ---- session table
 
     public void everySecond() {
         byClient.values().stream().filter(Session::isAbandoned).toList().forEach(this::end);
@@ -261,8 +264,9 @@ public final class Sessions {
         });
     }
 
-    /// A consumer of FIFO topics must not begin before its new group has reached this node, or it would begin without
-    /// order. A receive waits until its deadline. A stream keeps waiting: some clients would not reopen it.
+    /// Registers the session and, for a consumer of FIFO topics, waits until its new group is known on this node;
+    /// otherwise it would start consuming unordered. A receive waits until its deadline. A stream waits
+    /// indefinitely, because some clients would not reopen it.
     private void registerAndAwaitGroup(Session session, Call call, Consumer<Result> then) {
         register(session, call.caller(), result -> {
             if (!session.survives(result) || !awaitsGroup(session)) then.accept(result);
@@ -284,7 +288,8 @@ public final class Sessions {
         return false;
     }
 
-    /// Its streams stay open: a client that was only frozen might not reopen them for minutes.
+    /// Called when the session's registration expires. Its streams stay open, because a client that was only paused
+    /// might not reopen them for minutes.
     private void expired(Session session) {
         whenExpired.accept(session.client());
         if (!session.hasStream()) end(session);

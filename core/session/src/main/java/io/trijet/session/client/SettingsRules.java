@@ -19,8 +19,8 @@ public record SettingsRules(int maxBodyBytes, Supplier<DelayLimits> delays) {
     private static final long LONGEST_PAUSE_MILLIS = 1000;
     private static final float PAUSE_GROWTH = 2;
     private static final int BATCH = 32;
-    /// A push consumer that is closed waits for its last polls: RocketMQ's 20 s would be close to what a service has to
-    /// stop.
+    /// The long-polling timeout for consumers. A push consumer waits for its outstanding polls when it closes, and
+    /// RocketMQ's 20 s would use up most of a service's shutdown grace period.
     private static final long POLL_MILLIS = 5000;
 
     Settings producer(Settings wanted) {

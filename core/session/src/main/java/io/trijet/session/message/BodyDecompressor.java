@@ -43,13 +43,13 @@ public final class BodyDecompressor {
         return MAX_BYTES - leftBytes;
     }
 
-    /// The bytes must not change afterwards.
+    /// Wraps the bytes without copying. They must not change afterwards.
     static ByteString view(MemorySegment bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
     }
 
-    /// MD5, as RocketMQ sends: each client writes a CRC in another way, and takes what it does not recognize for
-    /// corrupted.
+    /// Returns the body's MD5 digest, as RocketMQ does. A CRC would not work: each client formats it differently,
+    /// and treats a mismatch as corruption.
     Digest digest(ByteString body) {
         body.asReadOnlyByteBufferList().forEach(md5::update);
         return Digest.newBuilder()
@@ -58,11 +58,12 @@ public final class BodyDecompressor {
                 .build();
     }
 
-    /// Empty if the body is compressed in an unknown way, or too large for what is left: the client gets it as it is.
+    /// Returns the uncompressed body. Returns empty if the compression format is unknown or the body exceeds the
+    /// remaining budget; the client then receives the stored bytes.
     Optional<ByteString> of(StoredMessage stored) {
         if (!isCompressed(stored)) return Optional.of(view(stored.body()));
         var inflater = new Inflater();
-        // It grows without copying.
+        // This buffer grows without copying.
         var all = ByteString.newOutput();
         try {
             inflater.setInput(stored.body().toArray(ValueLayout.JAVA_BYTE));

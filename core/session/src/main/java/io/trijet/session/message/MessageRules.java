@@ -22,7 +22,8 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
     private static final int MAX_PROPERTIES = 128;
     private static final int MAX_GROUP_CHARS = 63;
 
-    /// Why the message is rejected for its parts; empty if `Messages.properties` can be asked.
+    /// Validates the message's individual fields. Returns the error, or empty if the message may be passed to
+    /// `Messages.properties`.
     public Optional<Status> fault(Message message) {
         return topicFault(message.getTopic().getName())
                 .or(() -> bodyFault(message))
@@ -30,7 +31,8 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
                 .or(() -> propertyFault(message));
     }
 
-    /// Why it is rejected for its properties as a whole; empty if it is accepted.
+    /// Validates the total size of the properties and the requested delay. Returns the error, or empty if both are
+    /// valid.
     public Optional<Status> fault(MessageProperties properties, long nowMillis) {
         return sizeFault(properties).or(() -> delayFault(properties, nowMillis));
     }
@@ -70,7 +72,8 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
         return Optional.empty();
     }
 
-    /// Two control characters separate properties in the log: nobody may smuggle in one of another name.
+    /// Validates the user properties. The two control characters that separate properties in the log are rejected,
+    /// so that a client cannot inject another property.
     private static Optional<Status> propertyFault(Message message) {
         if (message.getUserPropertiesCount() > MAX_PROPERTIES)
             return reject(Code.MESSAGE_PROPERTIES_TOO_LARGE, "too many user properties, max is " + MAX_PROPERTIES);

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /// Converts messages between the form that gRPC clients send and receive and the form in the log. Pure.
 public final class Messages {
-    /// What users may not set, and do not see (RocketMQ: `MessageConst.STRING_HASH_SET`).
+    /// The system properties, which users can neither set nor see (RocketMQ: `MessageConst.STRING_HASH_SET`).
     private static final Set<String> RESERVED = Set.of(
             PropertyNames.KEYS,
             PropertyNames.TAGS,
@@ -60,7 +60,7 @@ public final class Messages {
         return RESERVED.contains(property);
     }
 
-    /// The properties that the log has of a message that `MessageRules` accept.
+    /// Returns the properties to store for a message that has passed `MessageRules`.
     public static MessageProperties properties(Message message) {
         var system = message.getSystemProperties();
         var text = new StringBuilder(128);
@@ -87,7 +87,8 @@ public final class Messages {
         text.append(name).append('\1').append(value).append('\2');
     }
 
-    /// A message has one type, the first that applies. Only that of a transaction is taken from the client's word.
+    /// Returns the first type that applies: transaction, delay, FIFO, priority or normal. The type that the client
+    /// declares is trusted only for transactions.
     public static MessageType typeOf(Message message) {
         return typeOf(message.getSystemProperties());
     }
@@ -105,13 +106,13 @@ public final class Messages {
                 | (isZipped ? MessageSysFlag.COMPRESSED : 0);
     }
 
-    /// A view of the request's bytes.
+    /// Returns the body as a view of the request's bytes, without copying.
     public static MemorySegment body(Message message) {
         return MemorySegment.ofBuffer(message.getBody().asReadOnlyByteBuffer());
     }
 
-    /// A stored message as a consumer, or a producer that is asked about it, gets it. `topic` is the one that the
-    /// client knows it by. The result keeps a view of the stored body.
+    /// Converts a stored message for delivery to a consumer, or to a producer in a transaction check. `topic` is
+    /// the topic name that the client expects. The result keeps a view of the stored body.
     public static Message.Builder toClient(StoredMessage stored, String topic, BodyDecompressor bodies) {
         var plain = bodies.of(stored);
         var body = plain.orElseGet(() -> BodyDecompressor.view(stored.body()));
@@ -137,7 +138,8 @@ public final class Messages {
         return message;
     }
 
-    /// A remoting producer may store any text in a property: what should be a number and is none is left out.
+    /// Sets the system property that corresponds to a stored property. Skips malformed numbers, because a remoting
+    /// producer may store any text.
     private static void set(SystemProperties.Builder system, String name, String value) {
         switch (name) {
             case PropertyNames.UNIQUE_KEY -> system.setMessageId(value);

@@ -24,7 +24,7 @@ public record TopicTypes(Supplier<Catalog> catalog) {
         return MIXED;
     }
 
-    /// Why the topic does not take a message of this type.
+    /// Returns an error if the topic does not accept messages of this type; otherwise empty.
     public Optional<Status> fault(String topic, MessageType actual) {
         var taken = of(topic);
         if (taken.contains(actual)) return Optional.empty();

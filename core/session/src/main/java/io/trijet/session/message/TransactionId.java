@@ -11,7 +11,7 @@ public record TransactionId(String broker, long queueOffset, long physicalOffset
         return broker + " " + queueOffset + " " + physicalOffset;
     }
 
-    /// Empty if the text is none.
+    /// Parses a transaction id; returns empty if the text is malformed.
     public static Optional<TransactionId> read(String text) {
         var parts = text.split(" ", -1);
         if (parts.length != PARTS) return Optional.empty();

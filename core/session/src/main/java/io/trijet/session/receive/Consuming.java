@@ -29,13 +29,13 @@ import java.util.OptionalInt;
 /// Handles consumers' calls about received messages: acknowledge, change the invisible time, or dead-letter. Owned by
 /// the session lane.
 public record Consuming(BrokerRequests broker, Renewals renewals) {
-    /// As a delay level: to the dead-letter queue at once.
+    /// The delay level that sends a message straight to the dead-letter queue.
     private static final int NEVER_AGAIN = -1;
 
     /// A message to acknowledge, with its entry in the response.
     private record Entry(UnackedMessage message, AckMessageResultEntry.Builder result) {}
 
-    /// The entries of a call are one request and one record for each broker name.
+    /// Acknowledges the call's messages, with one request and one log record per broker name.
     public void acknowledge(AckMessageRequest request, Call call) {
         var fault = Entries.fault(request.getEntriesCount());
         if (fault.isPresent()) {
@@ -55,7 +55,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                         .add(new Entry(held.get(), result));
         }
         if (byBroker.isEmpty()) answer(response, call);
-        // No result comes before this loop has ended.
+        // Results arrive in later tasks, so the callbacks cannot modify the map during this loop.
         byBroker.forEach((name, entries) -> acknowledge(name, entries, call, () -> {
             byBroker.remove(name);
             if (byBroker.isEmpty()) answer(response, call);
@@ -114,8 +114,8 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                 });
     }
 
-    /// Three steps: a renewal shows that the consumer still has the message, then it is copied, then its delivery ends.
-    /// If the last one fails, the message comes again and is not lost.
+    /// Moves a message to the dead-letter queue in three steps: renews it to verify that the consumer still holds
+    /// it, copies it, and acknowledges it. If the last step fails, the message is redelivered, not lost.
     public void deadLetter(ForwardMessageToDeadLetterQueueRequest request, Call call) {
         var held = UnackedMessage.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
                 .orElse(null);
@@ -136,8 +136,9 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                 call);
     }
 
-    /// A stale handle counts as success: another consumer received the message, or it was already handled. The
-    /// client retries until it succeeds, and its next ordered message waits for that.
+    /// Runs the remaining dead-letter steps in order. A stale handle counts as success, because another consumer
+    /// has received the message or it was already handled. Otherwise the client would retry forever, blocking its
+    /// next ordered message.
     private void deadLetter(UnackedMessage held, Iterator<Request.Encodable> steps, Call call) {
         broker.ask(call, held.handle().broker(), steps.next(), result -> {
             if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {

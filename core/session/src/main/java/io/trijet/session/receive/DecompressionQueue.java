@@ -14,15 +14,17 @@ import java.util.concurrent.TimeUnit;
 /// to a thousand, so concurrent receives would otherwise fill the heap and block the event loop. Owned by the session
 /// lane.
 final class DecompressionQueue {
-    /// So many responses, or so many bytes, may wait even if producers have used up the share.
+    /// The number of responses that may be queued even if producers have exhausted the memory share.
+    /// `ASSURED_BYTES` is the corresponding guarantee in bytes; either one admits a response.
     private static final int ASSURED_COUNT = 4;
 
     private static final int ASSURED_BYTES = 256 << 10;
-    /// The work of one pass of the lane: a few milliseconds, like the requests of that pass.
+    /// The bytes to process in one pass of the lane. This takes a few milliseconds, like the requests in that pass.
     private static final Tunable PASS_BYTES = new Tunable("DecompressionQueue.PASS_BYTES", 1 << 20, 1);
-    /// What a step counts besides.
+    /// The fixed cost that each step is charged against `PASS_BYTES`.
     private static final int STEP_OVERHEAD_BYTES = 8 << 10;
-    /// The messages' invisible time runs while they wait.
+    /// The maximum time a response waits in the queue. It is short because the messages' invisible time keeps
+    /// running.
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private record Entry(ReceiveResponse response, long deadlineNanos, Runnable whenDone) {}
@@ -36,8 +38,8 @@ final class DecompressionQueue {
         memory = budget.open(MemoryShare.REQUESTS);
     }
 
-    /// Returns the reason if there is no room. Otherwise `whenDone` runs once the response is complete, is no longer
-    /// wanted, or has waited too long.
+    /// Queues the response, or returns the reason for rejecting it if memory is short. For a queued response,
+    /// `whenDone` runs once it is complete, is no longer wanted, or has timed out.
     Optional<String> add(ReceiveResponse response, Runnable whenDone) {
         boolean isAssured = entries.size() < ASSURED_COUNT || memory.heldBytes() < ASSURED_BYTES;
         if (!isAssured && !memory.hasRoom(response.roughBytes())) return Optional.of(memory.reject());
@@ -53,7 +55,8 @@ final class DecompressionQueue {
         if (!entries.isEmpty()) lane.yieldThen(this::pass);
     }
 
-    /// Returns its work. The first step of a response counts the stored bytes too: some bodies may not be compressed.
+    /// Advances the oldest response by one step, and returns the cost in bytes. A response's first step also counts
+    /// its stored bytes, because some bodies may be uncompressed.
     private long step() {
         var first = entries.getFirst();
         var response = first.response;

@@ -17,7 +17,7 @@ import java.util.List;
 record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompression) {
     private static final Status NOTHING = Statuses.of(Code.MESSAGE_NOT_FOUND, "no new message");
 
-    /// Whether a pop has no messages for now, and there is nothing wrong with it.
+    /// Returns whether a pop came back empty without an error: its poll timed out, or it was throttled.
     static boolean isNothing(Result result) {
         return result.code() == ResponseCode.POLLING_TIMEOUT || result instanceof Result.Throttled;
     }
@@ -26,7 +26,8 @@ record Deliverer(SessionLane lane, Renewals renewals, DecompressionQueue decompr
         answer(receive, NOTHING, List.of());
     }
 
-    /// Messages for a receive that is over, or whose client has given up, are released.
+    /// Responds to the receive with a pop's result. If the call has ended or its client has timed out, releases the
+    /// popped messages instead.
     void answer(Receive receive, String brokerName, Result result) {
         if (result instanceof Result.Popped popped)
             convert(new ReceiveResponse(receive, brokerName, popped, lane.tuning()));

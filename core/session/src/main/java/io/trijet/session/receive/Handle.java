@@ -17,7 +17,7 @@ record Handle(
         return new ReceiptHandle(queueOffset, poppedMillis, invisibleMillis, broker, queueId, queueOffset);
     }
 
-    /// Empty if the text is none.
+    /// Parses a receipt handle; returns empty if the text is malformed.
     static Optional<Handle> read(String text) {
         int last = text.lastIndexOf(' ');
         if (last < 0) return Optional.empty();
@@ -36,7 +36,7 @@ record Handle(
         });
     }
 
-    /// After the broker has changed the message's time.
+    /// Returns the handle that is valid after the broker has changed the message's invisible time.
     Handle changed(Result.Invisible times) {
         return new Handle(times.poppedMillis(), times.invisibleMillis(), broker, queueId, queueOffset, physicalOffset);
     }

@@ -18,36 +18,38 @@ final class HeldMessages {
     static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(3);
     /// How long a renewal keeps a message invisible.
     static final long RENEWED_MILLIS = 60_000;
-    /// Until the first renewal. Most messages are acknowledged before.
+    /// The delay before a message's first renewal. Most messages are acknowledged sooner.
     static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.GIVEN_MILLIS * 2 / 5);
 
     static final long NEXT_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
 
-    /// A message with its handle and its times.
+    /// The estimated heap size of one held message's handle and renewal times.
     private static final int MESSAGE_BYTES = 152;
-    /// A topic and broker name, with the longest attempt id.
+    /// The estimated heap size of a `Source` entry with an attempt id of maximum length.
     private static final int SOURCE_BYTES = 512;
 
-    /// `receiveNumber` is that of the latest receive when the message was sent.
+    /// A message's renewal schedule. `receiveNumber` identifies the latest receive at the time the message was
+    /// sent.
     private record Times(long begunNanos, long dueNanos, long receiveNumber) {
         Times dueAt(long nanos) {
             return new Times(begunNanos, nanos, receiveNumber);
         }
     }
 
-    /// A consumer has one receive in progress for each.
+    /// A topic on one broker name. A consumer has one receive in flight per source.
     private record Source(String topic, String broker) {}
 
     private final Map<UnackedMessage, Times> messages = new LinkedHashMap<>();
     private final Map<Source, Long> latestReceives = new HashMap<>();
     private final Map<Source, String> latestAttempts = new HashMap<>();
-    /// Each receive has its own copies of the names; the messages share the first.
+    /// Interned group, topic and broker names, so that messages do not retain each receive's own strings.
     private final Map<String, String> names = new HashMap<>();
 
     private long receiveCount;
 
-    /// The consumer asks for more, which confirms that what it was sent from there has arrived. But a client repeats
-    /// the attempt id of a receive whose answer it did not get: those messages are removed and returned.
+    /// Records a new receive, which confirms that earlier messages from this topic and broker name reached the
+    /// consumer. A repeated attempt id instead means that the previous response was lost; its messages are then
+    /// removed and returned.
     List<UnackedMessage> asked(String topic, String broker, String attemptId) {
         var source = new Source(topic, broker);
         boolean isRepeated = !attemptId.isEmpty() && attemptId.equals(latestAttempts.remove(source));
@@ -73,12 +75,13 @@ final class HeldMessages {
         return messages.isEmpty();
     }
 
-    /// Approximate memory use.
+    /// Returns the approximate memory use.
     long roughBytes() {
         return (long) MESSAGE_BYTES * messages.size() + (long) SOURCE_BYTES * latestReceives.size();
     }
 
-    /// The messages to renew now. Forgets those that were held for too long.
+    /// Returns the messages that are due for renewal, and schedules their next renewal. Drops messages that have
+    /// been held for `LONGEST_NANOS`.
     List<UnackedMessage> toRenew(long nowNanos) {
         messages.values().removeIf(times -> nowNanos - times.begunNanos >= LONGEST_NANOS);
         var due = new ArrayList<UnackedMessage>();
@@ -90,7 +93,7 @@ final class HeldMessages {
         return due;
     }
 
-    /// A renewal failed: it is due again at `dueNanos`, if the consumer still has the message.
+    /// Reschedules a failed renewal for `dueNanos`, if the consumer still holds the message.
     void tryAgain(UnackedMessage message, long dueNanos) {
         messages.computeIfPresent(message, (_, times) -> times.dueAt(dueNanos));
     }

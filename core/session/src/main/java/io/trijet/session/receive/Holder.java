@@ -8,11 +8,12 @@ import java.util.concurrent.TimeUnit;
 /// A push consumer as seen on one of its connections to this node: the messages sent to it there, and when it was last
 /// known to be alive. Owned by the session lane.
 final class Holder {
-    /// A consumer whose connection has closed has this long to register again, at any node. Clients send a heartbeat
-    /// every 10 s.
+    /// The time that a consumer has to register again, on any node, after its connection closes. Clients send a
+    /// heartbeat every 10 s.
     private static final long CLOSED_GRACE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /// The same while this connection is open, and the node that had the consumer's heartbeats may have died.
+    /// The time that a consumer has to register again while this connection stays open. The node that received its
+    /// heartbeats may have died.
     private static final long OPEN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int FIXED_BYTES = 800;
@@ -35,7 +36,7 @@ final class Holder {
         return caller.connection().equals(other.connection()) && group.equals(otherGroup);
     }
 
-    /// True if its connection has closed, and the same consumer calls on another one.
+    /// Returns whether this holder's connection has closed and the same consumer is calling on another connection.
     boolean isReplacedBy(Caller other, String otherGroup) {
         return caller.connection().isClosed() && group.equals(otherGroup) && !isOf(other, otherGroup);
     }
@@ -48,12 +49,12 @@ final class Holder {
         return messages;
     }
 
-    /// Approximate memory use.
+    /// Returns the approximate memory use.
     long roughBytes() {
         return FIXED_BYTES + caller.roughBytes() + messages.roughBytes();
     }
 
-    /// Requests on the consumer's behalf carry the signature of its latest receive.
+    /// Returns the caller of the latest receive, whose signature is used for requests on the consumer's behalf.
     Caller caller() {
         return caller;
     }
@@ -64,12 +65,14 @@ final class Holder {
         expiredNanos = OptionalLong.empty();
     }
 
-    /// Its registration at this node has expired: when those at other nodes have ended too, it needs no grace period.
+    /// Records that the consumer's registration on this node has expired. Once its registrations on other nodes
+    /// have ended too, it counts as gone without a grace period.
     void expired(long nowNanos) {
         expiredNanos = OptionalLong.of(nowNanos);
     }
 
-    /// Once a second. `isMember`: it is registered in its group at some node.
+    /// Updates the consumer's liveness and returns whether it is gone. Called once a second. `isMember` is true if
+    /// the consumer is registered in its group on any node.
     boolean isGone(boolean isMember, long nowNanos) {
         boolean isClosed = caller.connection().isClosed();
         if (!isClosed) openNanos = nowNanos;
@@ -78,7 +81,8 @@ final class Holder {
         return nowNanos - seenNanos >= (isClosed ? CLOSED_GRACE_NANOS : OPEN_GRACE_NANOS);
     }
 
-    /// Whether the connection closed so long ago that a registration of the consumer cannot be a leftover of it.
+    /// Returns whether the connection has been closed for the whole grace period, so that any current registration
+    /// of the consumer must come from another connection.
     boolean isLongClosed(long nowNanos) {
         return nowNanos - openNanos >= CLOSED_GRACE_NANOS;
     }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /// the session lane.
 final class InvisibleTimeChanges {
     static final Tunable MAX_IN_FLIGHT = new Tunable("InvisibleTimeChanges.MAX_IN_FLIGHT", 512, 2);
-    /// A change fails if it has waited so long, which is before its message is due again.
+    /// The maximum time a change waits in the queue before it fails; shorter than the interval between renewals.
     private static final long MAX_WAIT_NANOS = HeldMessages.NEXT_NANOS / 2;
 
     private static final int CHANGE_BYTES = 64;
@@ -67,7 +67,8 @@ final class InvisibleTimeChanges {
         inFlightCount++;
     }
 
-    /// Rejections come at once, and would chain all requests in one pass of the lane.
+    /// Submits more queued changes after yielding. Rejections arrive immediately, so without yielding the whole
+    /// queue could run in one pass of the lane.
     private void continueSoon() {
         if (isStepDue || waiting.isEmpty()) return;
         isStepDue = true;

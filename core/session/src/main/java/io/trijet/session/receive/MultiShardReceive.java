@@ -12,14 +12,16 @@ import java.util.function.Consumer;
 ///
 /// It gets one response. Messages that arrive after that are released.
 record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broker, Deliverer deliverer) {
-    /// A broker name that has no leader does not keep the consumer from the others.
+    /// The time to wait for one broker name, so that one without a leader does not keep the consumer from the
+    /// others.
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     boolean isOver() {
         return receive.call().isOver();
     }
 
-    /// Looks where the consumer wants to first. If there is nothing, `watch` lets it wait for all broker names.
+    /// Pops from the broker name that the consumer requested. If that yields no messages, passes this receive to
+    /// `watch` to wait on all broker names.
     void begin(Consumer<MultiShardReceive> watch) {
         look(receive.broker(), isDone -> {
             if (isDone || isOver()) return;
@@ -29,7 +31,8 @@ record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broke
         });
     }
 
-    /// Takes what the broker name has. Reports once whether the consumer needs no more.
+    /// Pops from one broker name without long polling. Calls `whenLooked` once, with true if the result completes
+    /// the receive.
     void look(String brokerName, Consumer<Boolean> whenLooked) {
         boolean[] isLate = {false};
         var patience = receive.call().after(PATIENCE_NANOS, () -> {
@@ -38,7 +41,7 @@ record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broke
         });
         broker.ask(receive.call(), brokerName, receive.pop(0), result -> {
             patience.cancel();
-            // What another broker name rejects is no answer to the consumer.
+            // Only an error from the requested broker name is returned to the consumer.
             boolean isRejected = !Deliverer.isNothing(result)
                     && !(result instanceof Result.Unknown)
                     && brokerName.equals(receive.broker());

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
 record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
     private static final int ALL_QUEUES = -1;
-    /// The call, its stream, its parsed request, and what connects it with its pop or its `TopicWatch`.
+    /// The estimated heap size of the call, its stream, its parsed request, and its links to its pop or
+    /// `TopicWatch`.
     private static final int FIXED_BYTES = 1700;
 
     String group() {
@@ -23,7 +24,7 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
         return request.getMessageQueue().getTopic().getName();
     }
 
-    /// The broker name that the consumer asks.
+    /// Returns the broker name that the consumer requested.
     String broker() {
         return request.getMessageQueue().getBroker().getName();
     }
@@ -32,7 +33,7 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
         return request.getAttemptId();
     }
 
-    /// Approximate memory use. The shard counts its pop.
+    /// Returns the approximate memory use, excluding the pop request, which the shard accounts for.
     long roughBytes() {
         return FIXED_BYTES
                 + call.caller().roughBytes()
@@ -64,7 +65,7 @@ record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, l
                 attemptId());
     }
 
-    /// Asks whether there is something to pop.
+    /// Builds a long-polling request that reports whether messages are available to pop.
     Request.Notification notification(long pollMillis) {
         return new Request.Notification(group(), topic(), ALL_QUEUES, pollMillis, false, "");
     }

@@ -15,9 +15,9 @@ import java.util.List;
 /// The messages that were popped for a receive, while they are converted to the client's format. Owned by the session
 /// lane.
 final class ReceiveResponse {
-    /// Inflated bytes after which a step ends.
+    /// The number of decompressed bytes after which a step ends.
     private static final Tunable STEP_BYTES = new Tunable("ReceiveResponse.STEP_BYTES", 256 << 10, 1);
-    /// A decoded message and its handle.
+    /// The estimated heap overhead of a decoded message and its handle.
     private static final int MESSAGE_BYTES = 512;
 
     private final Receive receive;
@@ -59,7 +59,7 @@ final class ReceiveResponse {
         return converted;
     }
 
-    /// False if the receive is over, or its client has given up.
+    /// Returns false if the call has ended or its client has timed out.
     boolean isWanted() {
         return !receive.call().isOver() && !receive.call().isTooLate();
     }
@@ -84,7 +84,7 @@ final class ReceiveResponse {
         }
     }
 
-    /// Approximate memory use so far.
+    /// Returns the approximate memory use, including the bodies decompressed so far.
     long roughBytes() {
         return storedBytes + (long) MESSAGE_BYTES * stored.size() + bodies.inflatedBytes();
     }

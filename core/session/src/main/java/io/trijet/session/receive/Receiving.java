@@ -24,19 +24,20 @@ import java.util.function.Supplier;
 /// A push consumer polls every shard itself, in parallel, and waits on each. A simple consumer polls one after another,
 /// so it is given the topic's messages from any shard.
 public final class Receiving {
-    /// What a push consumer gets is its own for so long. If a node dies with the answer, it comes again after that.
+    /// The initial invisible time of a message sent to a push consumer. If the node dies before it sends the
+    /// response, the message is redelivered after this time.
     static final long GIVEN_MILLIS = 20_000;
 
     private static final long MIN_INVISIBLE_MILLIS = 10_000;
     private static final long MAX_INVISIBLE_MILLIS = 12 * 3_600_000L;
     private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    /// Without room in the memory budget, a receive up to this size still gets the messages that are there.
+    /// The size up to which a receive is served, without long polling, even if the memory budget is exhausted.
     private static final int SMALL_BYTES = 4 << 10;
-    /// So do larger ones, until they overdraw the share by this much.
+    /// The amount by which receives larger than `SMALL_BYTES` may exceed the memory share before they are rejected.
     private static final int OVERDRAFT_BYTES = 1 << 20;
 
-    /// Consumers that have all of this in common may see the same.
+    /// The key of a shared `TopicWatch`. Consumers with equal keys have the same permissions.
     private record WatchKey(String group, String topic, String user, String host) {}
 
     private final SessionLane lane;
@@ -75,14 +76,16 @@ public final class Receiving {
         else receive(new Receive(request, call, invisible, lane.nanos() + pollNanos(request, call)));
     }
 
-    /// An ordered consumer works on many messages one after the other, and none may come to it a second time meanwhile.
+    /// Returns the initial invisible time for the group's push consumers. It is longer for an ordered group, whose
+    /// consumers process many messages sequentially and must not receive any of them again meanwhile.
     private long givenMillis(String group) {
         var known = catalog.get().whole().group(group);
         return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : GIVEN_MILLIS;
     }
 
-    /// The deadline of a client that names no polling time is that time plus its request time-out, of which half is
-    /// left for the answer, as in RocketMQ.
+    /// Returns how long the receive may wait for messages. A client that sends no polling time sets its deadline to
+    /// its polling time plus its request timeout; as in RocketMQ, half of that timeout is reserved for the
+    /// response.
     private long pollNanos(ReceiveMessageRequest request, Call call) {
         long wanted = request.hasLongPollingTimeout()
                 ? TimeUnit.MILLISECONDS.toNanos(Times.millis(request.getLongPollingTimeout()))
@@ -108,7 +111,8 @@ public final class Receiving {
         else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);
     }
 
-    /// An empty response would make the client ask again at once.
+    /// Pops once without long polling, because memory is short. If there are no messages, rejects the call as busy,
+    /// since an empty response would make the client retry immediately.
     private void lookOnce(Receive receive) {
         broker.ask(receive.call(), receive.broker(), receive.pop(0), result -> {
             if (Deliverer.isNothing(result)) receive.call().reject(Code.TOO_MANY_REQUESTS, memory.reject());
@@ -116,8 +120,8 @@ public final class Receiving {
         });
     }
 
-    /// Asks again while there is nothing: a forwarded pop is answered sooner than the client wants, and one above a
-    /// quota at once.
+    /// Long-polls the requested broker name, repeating empty pops until the polling time is over. A forwarded pop
+    /// returns earlier than the client requested, and a throttled one returns immediately.
     private void waitThere(Receive receive) {
         var call = receive.call();
         if (call.isOver()) return;
@@ -130,7 +134,7 @@ public final class Receiving {
         });
     }
 
-    /// Lets a receive wait that found nothing where it looked first.
+    /// Adds a receive whose first pop was empty to the `TopicWatch` of its group and topic.
     private void watch(MultiShardReceive waiting) {
         var receive = waiting.receive();
         var caller = receive.call().caller();

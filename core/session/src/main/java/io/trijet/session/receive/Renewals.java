@@ -29,11 +29,12 @@ import java.util.concurrent.TimeUnit;
 public final class Renewals {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// After this time a released message is visible to other consumers.
+    /// The delay before a released message becomes visible to other consumers.
     private static final long RELEASED_MILLIS = 1000;
-    /// Held messages may take so much even if the share is used up otherwise.
+    /// The memory that held messages may use even if other users have exhausted the share.
     private static final long ASSURED_BYTES = 4 << 20;
-    /// A consumer that holds messages gets more only while so much is left for the others, and for new clients.
+    /// The memory kept free for other consumers and new clients. A consumer that already holds messages receives
+    /// more only while this headroom remains.
     private static final long HEADROOM_BYTES = 4 << 20;
 
     private final SessionLane lane;
@@ -43,7 +44,8 @@ public final class Renewals {
     private final Map<ClientKey, List<Holder>> holders = new LinkedHashMap<>();
     private final Map<String, InvisibleTimeChanges> changes = new HashMap<>();
     private final MemoryBudget budget;
-    /// Follows new and acknowledged messages at once, and all else every second.
+    /// The memory of held messages. Updated immediately for new and acknowledged messages, and recomputed every
+    /// second.
     private final MemoryAccount memory;
 
     public Renewals(
@@ -56,10 +58,10 @@ public final class Renewals {
         this.memberships = memberships;
     }
 
-    // ---- what consumers do
+    // ---- consumer events
 
-    /// The consumer asks a broker name for more messages. What did not reach it before is released at once, and so is
-    /// what may not have reached it on a connection that has closed.
+    /// Called when a push consumer starts a receive. Immediately releases the messages of a lost response, and
+    /// unconfirmed messages that were sent on a connection that has since closed.
     void asked(Receive receive) {
         var caller = receive.call().caller();
         for (var holder : holdersOf(caller.client())) {
@@ -71,7 +73,8 @@ public final class Renewals {
         }
     }
 
-    /// Why the consumer gets no more messages until some are acknowledged.
+    /// Returns the reason for rejecting the receive if unacknowledged messages use too much memory; otherwise
+    /// empty.
     Optional<String> rejection(Receive receive) {
         if (!receive.request().getAutoRenew() || memory.heldBytes() < ASSURED_BYTES) return Optional.empty();
         boolean holdsNone = holdersOf(receive.call().caller().client()).stream()
@@ -81,7 +84,7 @@ public final class Renewals {
                 : Optional.of(memory.reject());
     }
 
-    /// The messages are about to be sent to the consumer.
+    /// Starts renewing messages that are about to be sent to the consumer.
     void hold(Receive receive, List<UnackedMessage> messages) {
         var caller = receive.call().caller();
         var all = holders.computeIfAbsent(caller.client(), _ -> new ArrayList<>());
@@ -94,7 +97,7 @@ public final class Renewals {
         memory.reserve(roughBytes(all) - before);
     }
 
-    /// The consumer acknowledges the message or sets its invisible time itself.
+    /// Stops renewing a message, for example because the consumer acknowledges it or changes its invisible time.
     void forget(Caller caller, UnackedMessage message) {
         var all = holdersOf(caller.client());
         long before = roughBytes(all);
@@ -102,8 +105,8 @@ public final class Renewals {
         memory.release(before - roughBytes(all));
     }
 
-    /// The messages did not reach the consumer: they are soon visible again, and the attempt does not count. If this
-    /// fails, they come again when their time is over.
+    /// Releases messages that did not reach the consumer: they soon become visible again, and the delivery attempt
+    /// does not count. If the release fails, they are redelivered when their invisible time expires.
     void release(Caller caller, List<UnackedMessage> messages) {
         for (var message : messages) {
             forget(caller, message);
@@ -112,12 +115,12 @@ public final class Renewals {
         }
     }
 
-    /// The consumer has shut down: its messages are soon visible again.
+    /// Releases all messages of a consumer that has shut down, so that they soon become visible again.
     public void releaseAll(ClientKey client) {
         holdersOf(client).forEach(this::releaseAll);
     }
 
-    /// The consumer's registration at this node has expired.
+    /// Called when the consumer's registration on this node has expired.
     public void expired(ClientKey client) {
         for (var holder : holdersOf(client)) holder.expired(lane.nanos());
     }
@@ -131,8 +134,9 @@ public final class Renewals {
         memory.set(holders.values().stream().mapToLong(Renewals::roughBytes).sum());
     }
 
-    /// A living consumer whose connection has closed loses what may not have reached it. Nobody would get these
-    /// messages for hours if they were renewed.
+    /// Renews the holder's due messages, or releases all of them if the consumer is gone. If the consumer is alive
+    /// but this connection has closed, releases the unconfirmed messages: they may never have arrived, and renewing
+    /// would hide them for hours.
     private void look(Holder holder) {
         long now = lane.nanos();
         boolean isMember = isMember(holder);
@@ -142,7 +146,8 @@ public final class Renewals {
         for (var message : holder.messages().toRenew(now)) renew(holder, message);
     }
 
-    /// While this node may lack the registrations of another one, unknown is not absent.
+    /// Returns whether the consumer is registered in its group on any node. Assumes that it is while another node's
+    /// registrations may be missing.
     private boolean isMember(Holder holder) {
         if (!memberships.isComplete()) return true;
         var members = memberships.of(holder.group());
@@ -152,13 +157,14 @@ public final class Renewals {
     private void renew(Holder holder, UnackedMessage message) {
         meter.add(BrokerMetric.POP_RENEWALS, 1);
         changesOf(message).submit(holder.caller(), () -> message.hideFor(HeldMessages.RENEWED_MILLIS), result -> {
-            if (result.code() == ResponseCode.NO_MESSAGE) holder.messages().remove(message); // The handle is spent.
+            if (result.code() == ResponseCode.NO_MESSAGE) holder.messages().remove(message); // The handle is stale.
             else if (result.code() != ResponseCode.SUCCESS)
                 holder.messages().tryAgain(message, lane.nanos() + RETRY_NANOS);
         });
     }
 
-    /// The attempt counts: a message that kills its consumers must reach the dead-letter queue.
+    /// Releases all of the holder's messages. The delivery attempt counts, so that a message that crashes its
+    /// consumers eventually reaches the dead-letter queue.
     private void releaseAll(Holder holder) {
         var messages = holder.messages().takeAll();
         meter.add(BrokerMetric.POP_RELEASED, messages.size());

@@ -19,15 +19,16 @@ import java.util.function.Consumer;
 final class TopicWatch {
     private static final long POLL_MILLIS = 2500;
     private static final int FOLLOWERS = 2;
-    /// So often a broker name may say that it has something when there is nothing to get, as when another consumer was
-    /// quicker. Then it is asked after a pause.
+    /// The number of consecutive empty pops after which notification requests to a broker name are delayed. A pop
+    /// after a notification can be empty, for example if another consumer was faster.
     private static final int MISSES = 3;
 
     private static final long PAUSE_MILLIS = 100;
-    /// A shard that rejects the request is retried after this time.
+    /// The backoff after a shard rejects a notification request.
     private static final long REJECTED_MILLIS = 1000;
 
-    /// Knowledge of one broker name. `isAsked`: it will say when it has something, and until then it has nothing.
+    /// The watch state of one broker name. While `isAsked` is set, a notification request is pending and the broker
+    /// name is assumed to have no messages.
     private static final class Place {
         private boolean isAsked;
         private int misses;
@@ -47,7 +48,7 @@ final class TopicWatch {
     }
 
     void enter(MultiShardReceive receive) {
-        // The cluster may have got a broker name.
+        // A broker name may have been added to the cluster.
         for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new Place());
         var call = receive.receive().call();
         call.whenOver(() -> waiting.remove(call));
@@ -64,7 +65,7 @@ final class TopicWatch {
         goOn(receive);
     }
 
-    /// Looks at a broker name of which nothing is known, or waits.
+    /// Pops from a broker name that has no pending notification request, or parks the receive if all have one.
     private void goOn(MultiShardReceive receive) {
         if (receive.isOver()) return;
         var next = places.entrySet().stream()
@@ -98,7 +99,7 @@ final class TopicWatch {
         else lane.after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> ask(name, asker));
     }
 
-    /// On behalf of one consumer that waits: the result is good for all.
+    /// Sends a notification request on behalf of one waiting consumer. The result applies to all of them.
     private void ask(String name, MultiShardReceive asker) {
         var receive = asker.receive();
         broker.askAfterwards(

@@ -10,12 +10,13 @@ import java.util.function.UnaryOperator;
 
 /// A message that a consumer of a group has received and not acknowledged.
 record UnackedMessage(String group, String topic, Handle handle) {
-    /// Empty if the text is no receipt handle.
+    /// Returns the message that `handle` identifies, or empty if the receipt handle is malformed.
     static Optional<UnackedMessage> of(Resource group, Resource topic, String handle) {
         return Handle.read(handle).map(known -> new UnackedMessage(group.getName(), topic.getName(), known));
     }
 
-    /// `equal` returns an equal string for each name.
+    /// Returns a copy with interned group, topic and broker names. `equal` must return a string equal to its
+    /// argument.
     UnackedMessage withNames(UnaryOperator<String> equal) {
         return new UnackedMessage(
                 equal.apply(group),
@@ -41,17 +42,19 @@ record UnackedMessage(String group, String topic, Handle handle) {
                 }));
     }
 
-    /// It gets a new handle.
+    /// Builds a request that changes the invisible time and issues a new receipt handle.
     Request.ChangeInvisibleTime retryAfter(long millis) {
         return change(millis, false, false);
     }
 
-    /// It keeps its handle, so its consumer can still acknowledge it.
+    /// Builds a request that changes the invisible time but keeps the handle, so the consumer can still
+    /// acknowledge.
     Request.ChangeInvisibleTime hideFor(long millis) {
         return change(millis, true, false);
     }
 
-    /// The same for a message that no consumer has tried: the attempt does not count.
+    /// Builds a request like `hideFor` for a message that no consumer has processed: the delivery attempt does not
+    /// count.
     Request.ChangeInvisibleTime returnAfter(long millis) {
         return change(millis, true, true);
     }

@@ -28,7 +28,7 @@ public final class UnorderedGroups {
     private final Supplier<Catalog> catalog;
     private final SharedMemberships memberships;
 
-    /// With the group's members at its last receive without order.
+    /// The group's members at the latest unordered receive, for each group and topic.
     private volatile Map<Pair, Members> seen = Map.of();
 
     public UnorderedGroups(Supplier<Catalog> catalog, SharedMemberships memberships) {
@@ -52,7 +52,7 @@ public final class UnorderedGroups {
         seen = left;
     }
 
-    /// For the pairs that were seen since the node started, and still have consumers without order.
+    /// Returns a warning for each group and topic seen since startup that still has unordered consumers.
     public List<String> warnings() {
         return seen.entrySet().stream()
                 .flatMap(each -> warning(each.getKey(), each.getValue()).stream())
@@ -66,7 +66,8 @@ public final class UnorderedGroups {
         return topic != null && topic.isFifo() && (group == null || !group.orderly());
     }
 
-    /// A push consumer decides at its start whether its listener runs concurrently.
+    /// Returns the warning for a group and topic, if it still applies. It outlasts a change of the group to ordered
+    /// until the push consumers restart, because they decide at startup whether to consume concurrently.
     private Optional<String> warning(Pair pair, Members before) {
         var now = memberships.of(pair.group);
         if (now == null) return Optional.empty();

@@ -13,16 +13,17 @@ import java.util.List;
 final class RouteEndpoints {
     private RouteEndpoints() {}
 
-    /// `nodes` are the addresses of all nodes, this one's first; `configured` is what the client was given by its user.
+    /// Returns the endpoints to advertise to `caller`. `nodes` holds the addresses of all nodes, this node's first;
+    /// `configured` holds the endpoints that the client was configured with.
     static Endpoints of(List<Address> nodes, Endpoints configured, Caller caller) {
-        // A call can arrive between the opening of the port and the report of its address.
+        // A call can arrive after the port is opened but before its address is published.
         if (nodes.isEmpty()) return configured;
         boolean hasNames = nodes.stream().anyMatch(node -> scheme(node.host()) == AddressScheme.DOMAIN_NAME);
         boolean takesOne = !takesList(caller, hasNames);
         if (takesOne && configured.getAddressesCount() == 1) return configured;
         var named = takesOne ? nodes.subList(0, 1) : inOrder(nodes, caller.language());
         var first = scheme(named.getFirst().host());
-        // More than one address is no domain name.
+        // The `DOMAIN_NAME` scheme allows only one address, so a list of host names is labelled IPv4.
         boolean isList = named.size() > 1 && first == AddressScheme.DOMAIN_NAME;
         var endpoints = Endpoints.newBuilder().setScheme(isList ? AddressScheme.IPv4 : first);
         for (var node : named)
@@ -32,8 +33,9 @@ final class RouteEndpoints {
         return endpoints.build();
     }
 
-    /// Only Java looks up the names in a list. C# uses the first address alone, Node.js fails, Rust spreads its calls
-    /// over dead nodes as well, and Python compares the certificate with the text of the whole list.
+    /// Returns whether the client can use a list of addresses. Only the Java client resolves host names in a list.
+    /// C# uses only the first address, Node.js fails, Rust also sends calls to dead nodes, and Python checks the
+    /// TLS certificate against the text of the whole list.
     private static boolean takesList(Caller caller, boolean hasNames) {
         return switch (caller.language()) {
             case JAVA -> true;
@@ -43,8 +45,8 @@ final class RouteEndpoints {
         };
     }
 
-    /// The Java client shuffles a list, but opens one more connection for each order in which it gets it. So it gets
-    /// the same order from every node.
+    /// Sorts the addresses for a Java client, so that every node returns the same order. That client shuffles the
+    /// list itself, but opens another connection for each distinct order that it receives.
     private static List<Address> inOrder(List<Address> nodes, Language language) {
         return language == Language.JAVA
                 ? nodes.stream().sorted(Comparator.comparing(Address::toString)).toList()

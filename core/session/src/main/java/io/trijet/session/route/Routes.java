@@ -40,12 +40,13 @@ public final class Routes {
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final Tunable MAX_KEPT = new Tunable("Routes.MAX_KEPT", 10_000, 1);
 
-    /// As a queue id: all queues of the broker name.
+    /// The queue id that stands for all queues of a broker name.
     private static final int ALL_QUEUES = -1;
 
     private record Known(Found found, long untilNanos) {}
 
-    /// A topic's queues on each broker name; none if there is no such topic, or if nobody answers, as the status says.
+    /// The result of a route lookup: a topic's queues on each broker name. `queues` is empty if the topic does not
+    /// exist or the lookup failed; `status` gives the reason.
     public record Found(Status status, List<QueueCounts> queues, KeyPlacement placement) {
         static Found nothing(Status status) {
             return new Found(status, List.of(), KeyPlacement.NOWHERE);
@@ -82,7 +83,8 @@ public final class Routes {
             });
     }
 
-    /// Every consumer takes from all queues: nothing has to be shared out.
+    /// Responds with a consumer's queue assignment. Every consumer pops from all readable queues, so no rebalancing
+    /// is needed.
     public void assign(QueryAssignmentRequest request, Call call) {
         queuesOf(request.getTopic().getName(), call, found -> {
             var response = QueryAssignmentResponse.newBuilder().setStatus(found.status);
@@ -105,7 +107,7 @@ public final class Routes {
         return isBalanced ? configured : RouteEndpoints.of(addresses.all(), configured, call.caller());
     }
 
-    /// As they were a moment ago.
+    /// Looks up the topic's queues, using a cached route if it is less than `FRESH_NANOS` old.
     public void queuesOf(String topic, Call call, Consumer<Found> whenFound) {
         var fresh = known.get(topic);
         if (fresh != null && fresh.untilNanos - lane.nanos() > 0) whenFound.accept(fresh.found);

@@ -32,7 +32,7 @@ import java.util.Optional;
 
 /// Handles producers' calls that store messages and decide transactions. Owned by the session lane.
 public final class Producing {
-    /// The broker chooses among its queues.
+    /// The queue id that lets the broker choose the queue.
     private static final int ANY_QUEUE = -1;
 
     private final SessionLane lane;
@@ -58,8 +58,8 @@ public final class Producing {
         this.level = level;
     }
 
-    /// The messages of a call are one request and one record, as far as a `SendBatch` can hold them. If there are
-    /// several batches, each follows the result of the one before, which keeps their order.
+    /// Stores the call's messages, with one request and one log record per `SendBatch`. Each batch is sent after
+    /// the previous one has completed, which preserves their order.
     public void send(SendMessageRequest request, Call call) {
         var fault = request.getMessagesCount() == 0
                 ? Optional.of(Statuses.of(Code.MESSAGE_CORRUPTED, "no message to send"))
@@ -91,7 +91,8 @@ public final class Producing {
         fault.ifPresent(entry::setStatus);
     }
 
-    /// A leader of an earlier version would pass the sender's id on to consumers.
+    /// Returns the properties to store. A transactional message also records its sender's client id, but only from
+    /// `FeatureLevel.SESSIONS` on, because an older leader would expose the id to consumers.
     private MessageProperties properties(Message message, Caller caller) {
         var properties = Messages.properties(message);
         if (Messages.typeOf(message) != MessageType.TRANSACTION || level.current() < FeatureLevel.SESSIONS)
@@ -134,7 +135,8 @@ public final class Producing {
         });
     }
 
-    /// Messages of one message group always go to the same queue; the others to each broker name in turn.
+    /// Chooses the queue for a batch. Messages of one message group always go to the same queue; other messages are
+    /// distributed round-robin over the broker names.
     private Slot place(Optional<String> messageGroup, KeyPlacement placement) {
         if (messageGroup.isPresent()) return placement.place(messageGroup.get());
         var open = placement.current().ranges();

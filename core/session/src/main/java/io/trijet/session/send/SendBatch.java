@@ -40,7 +40,7 @@ final class SendBatch {
     private final List<Part> parts = new ArrayList<>(1);
     private final Message first;
 
-    /// Of the parts after the first.
+    /// The encoded size of all parts except the first.
     private long addedBytes;
 
     SendBatch(Part part) {
@@ -48,7 +48,7 @@ final class SendBatch {
         parts.add(part);
     }
 
-    /// False if it needs a batch of its own.
+    /// Adds the part to this batch, or returns false if it must start a new batch.
     boolean add(Part part, Limits limits) {
         var type = Messages.typeOf(first);
         boolean fits = (type == MessageType.NORMAL || type == MessageType.FIFO)
@@ -77,7 +77,7 @@ final class SendBatch {
         return system.hasMessageGroup() ? Optional.of(system.getMessageGroup()) : Optional.empty();
     }
 
-    /// A version 5 producer's group is named after its topic.
+    /// Builds the send request. A version 5 producer's group is named after its topic.
     Request.Send request(int queueId) {
         boolean isBatch = parts.size() > 1;
         return new Request.Send(

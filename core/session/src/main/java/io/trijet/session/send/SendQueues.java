@@ -32,10 +32,10 @@ public final class SendQueues {
                     Code.TOO_MANY_REQUESTS, "[OVERLOAD] the send waited too long behind others; send less at once"))
             .build());
 
-    /// The objects of a call, beside the bytes of its request.
+    /// The estimated heap size of a call, excluding its request bytes.
     private static final int CALL_BYTES = 1 << 10;
 
-    /// Calls begun or rejected in one task.
+    /// The maximum number of calls that one task starts or rejects.
     private static final Tunable STEP_CALLS = new Tunable("SendQueues.STEP_CALLS", 256, 1);
 
     private final SessionLane lane;
@@ -51,8 +51,8 @@ public final class SendQueues {
         meter = environment.meter();
     }
 
-    /// Returns true if it rejects the call, which has spent half of its time in the sockets and in its client. A
-    /// deadline does not show that time. On the transport's thread.
+    /// Sheds the call and returns true if it has spent half of its timeout in the client and in socket buffers. The
+    /// gRPC deadline does not reflect that time. Called on the transport's thread.
     public boolean shedsOnArrival(SendMessageRequest request, Call call) {
         var backlog = call.caller().connection().backlog();
         if (!backlog.exists() || request.getMessagesCount() == 0) return false;
@@ -76,7 +76,7 @@ public final class SendQueues {
                 .add(new Send(call, CALL_BYTES + requestBytes, work));
     }
 
-    /// The calls of one connection. It exists while there are any.
+    /// The queued and in-flight send calls of one connection. Removed when it has none.
     private final class Queue {
         private final GrpcClientConnection connection;
         private final ClientWindow window = limit.newWindow();

@@ -44,12 +44,13 @@ public final class Schema {
                 .distinct();
     }
 
-    /// What these files import imports nothing.
+    /// Returns the file and its direct imports. The schema has no transitive imports.
     private static Stream<FileDescriptor> withImports(FileDescriptor file) {
         return Stream.concat(Stream.of(file), file.getDependencies().stream());
     }
 
-    /// A symbol is in the file that has the service or type with which its name begins.
+    /// Returns whether the request refers to this file, by file name or by symbol. A symbol belongs to the file if
+    /// it starts with the name of one of the file's services or types.
     private static boolean isMeant(FileDescriptor file, ServerReflectionRequest request) {
         if (request.hasFileByFilename()) return file.getName().equals(request.getFileByFilename());
         var symbol = request.getFileContainingSymbol() + ".";
