@@ -22,7 +22,7 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         tokenFiles = List.copyOf(tokenFiles);
     }
 
-    /// Finds out who the program is, when that is asked for.
+    /// Supplies the credentials of the program's user on demand.
     @FunctionalInterface
     public interface User {
         Optional<Credentials> credentials() throws IOException;
@@ -32,14 +32,14 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         return new ApiAccess(Optional.empty(), List.of(), user);
     }
 
-    /// For the first request.
+    /// Returns the `Authorization` header for the first request; empty if there is no token.
     Optional<String> authorization() {
         return token.map(ApiAccess::bearer);
     }
 
-    /// The credentials to try, in order, after an error that names this token file. The user comes before this
-    /// machine's token, so that changes are made in the user's name, and because the file has the same name but a
-    /// different token on every machine.
+    /// Returns the `Authorization` headers to try, in order, after an error response that names `tokenFile`. The
+    /// user comes before this machine's token, so that changes are made in the user's name, and because the file
+    /// has the same name but a different token on every machine.
     List<String> authorizations(String host, String tokenFile) throws IOException {
         if (token.isPresent()) return List.of();
         var found = new ArrayList<String>();
@@ -57,7 +57,8 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         return "Bearer " + token;
     }
 
-    /// Nothing is read but a file of this name, and nothing sent but a token, whatever a server asks for.
+    /// Reads the local node's token from the path that a server named. The server is not trusted: only a file
+    /// called `http-token` is read, and only a well-formed token is returned.
     private static Optional<String> ownToken(String named) {
         try {
             var file = Path.of(named);
@@ -66,7 +67,7 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
             return Optional.of(Files.readString(file).strip())
                     .filter(text -> TOKEN.matcher(text).matches());
         } catch (IOException | InvalidPathException _) {
-            // Another user's: not to be read by us.
+            // The file is not readable, usually because it belongs to another user.
             return Optional.empty();
         }
     }

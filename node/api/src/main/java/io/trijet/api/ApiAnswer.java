@@ -25,7 +25,7 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
         return new String(body(), StandardCharsets.UTF_8);
     }
 
-    /// Throws `IOException` if the server returned an error or is not Trijet.
+    /// Parses the body as JSON. Throws `IOException` if the server returned an error or is not Trijet.
     public JsonNode json() throws IOException {
         try {
             return AnswerJson.MAPPER.readTree(served().body());
@@ -34,7 +34,7 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
         }
     }
 
-    /// The same as the record that the server wrote.
+    /// Parses the JSON body as a record of the given type. Throws `IOException` in the same cases as `json`.
     public <T> T read(Class<T> type) throws IOException {
         return AnswerJson.read(json(), type);
     }
@@ -47,12 +47,12 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
                 url + " rejected the request: " + why.detail() + (why.hint().isEmpty() ? "" : " (" + why.hint() + ")"));
     }
 
-    /// The details of an error response.
+    /// Returns the details of an error response.
     public ProblemDetails rejection() {
         return rejection(status, body());
     }
 
-    /// The same of a status and a body: the words of a problem document, or the body as it is.
+    /// Parses an error response as a problem document. If it is not one, the detail is the body's text.
     public static ProblemDetails rejection(int status, byte[] body) {
         var reported = problem(body).orElse(new ProblemDetails("", "", status, "", "HTTP status " + status, ""));
         if (!reported.detail().isEmpty()) return reported;

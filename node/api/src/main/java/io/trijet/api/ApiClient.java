@@ -23,15 +23,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 
 /// The HTTP client for nodes and the lab. Each call has a deadline for its whole response: the JDK's own timeout covers
-/// only the headers (JDK-8208693), and a node can freeze in the middle of a response. Any thread.
+/// only the headers (JDK-8208693), and a node can freeze in the middle of a response. Thread-safe.
 ///
 /// If a server requires authentication, the request is retried with the credentials that `ApiAccess` has for it.
 ///
 /// Throws `HttpTimeoutException` if a response is not complete in time, `TlsFailure` if the TLS handshake fails, and
 /// `ConnectException` if no connection can be established.
 public final class ApiClient implements AutoCloseable {
-    /// The first TLS connection of a process loads hundreds of classes: seconds on a busy machine. The JDK counts
-    /// the handshake as a part of connecting.
+    /// Extra time for the first TLS connection of a process, which loads hundreds of classes and can take seconds
+    /// on a busy machine. The JDK counts the handshake towards the connect timeout.
     private static final Duration TLS_START = Duration.ofSeconds(10);
     private static final AtomicBoolean HAS_SPOKEN_TLS = new AtomicBoolean();
 
@@ -40,10 +40,10 @@ public final class ApiClient implements AutoCloseable {
 
     private final HttpClient client;
     private final ApiAccess access;
-    /// What servers took, by their host and port.
+    /// The `Authorization` header that each server accepted, by host and port.
     private final Map<String, String> taken = new ConcurrentHashMap<>();
 
-    /// `isSecured`: for https. `connect` is how long a machine may take to accept a connection.
+    /// Creates a client with the given connect timeout, which is extended for HTTPS (`isSecured`).
     public ApiClient(boolean isSecured, Duration connect, ApiAccess access) {
         this.access = access;
         client = HttpClient.newBuilder()
@@ -59,7 +59,7 @@ public final class ApiClient implements AutoCloseable {
         return ask(HttpRequest.newBuilder(uri).build(), patience);
     }
 
-    /// `json` is the body.
+    /// Sends a POST request with a JSON body.
     public ApiAnswer post(URI uri, String json, Duration patience) throws IOException, InterruptedException {
         return ask(
                 HttpRequest.newBuilder(uri)
@@ -69,7 +69,8 @@ public final class ApiClient implements AutoCloseable {
                 patience);
     }
 
-    /// A request with credentials of its own is not repeated with others.
+    /// Sends the request, and retries it with other credentials after status 401. A request that already has an
+    /// `Authorization` header is not retried.
     public ApiAnswer ask(HttpRequest request, Duration patience) throws IOException, InterruptedException {
         if (request.headers().firstValue(AUTHORIZATION).isPresent()) return whole(request, patience);
         var server = request.uri().getAuthority();
@@ -101,7 +102,7 @@ public final class ApiClient implements AutoCloseable {
                 MemorySegment.ofArray(response.body()));
     }
 
-    /// Asks by POST for an answer that goes on until it is closed, and waits until it begins.
+    /// Sends a POST request and waits for the response headers. The body is streamed until it is closed.
     public HttpResponse<InputStream> follow(URI uri, Duration patience) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.noBody());
         access.authorization().ifPresent(token -> request.header(AUTHORIZATION, token));
@@ -145,7 +146,7 @@ public final class ApiClient implements AutoCloseable {
 
     @Override
     public void close() {
-        // Whatever is still under way has no caller any more.
+        // No caller is waiting for the requests that are still in flight.
         client.shutdownNow();
     }
 }

@@ -24,10 +24,10 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
     private static final String KEY = "TRIJET_TLS_KEY";
     private static final char[] NO_PASSWORD = {};
 
-    /// Files of a certificate that this program shows.
+    /// The files with this program's client certificate and its private key.
     public record Identity(Path certificate, Path key) {}
 
-    /// What the environment names; empty if it names no issuers.
+    /// Reads the TLS settings from environment variables; empty if `TRIJET_TLS_TRUST` is not set.
     public static Optional<ApiTls> of(Map<String, String> environment) throws IOException {
         var trust = file(environment, TRUST);
         var certificate = file(environment, CERTIFICATE);
@@ -46,12 +46,12 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
                 .map(Path::of);
     }
 
-    /// From now on, in this process. The exception says in a sentence which file is wrong.
+    /// Installs these settings as the process's default `SSLContext`. Throws `IOException` naming any invalid file.
     public void use() throws IOException {
         SSLContext.setDefault(context());
     }
 
-    /// For connections that are to trust these alone.
+    /// Creates an `SSLContext` that trusts only the configured CAs, and presents the client certificate, if any.
     public SSLContext context() throws IOException {
         var issuers = PemFile.read(trust).certificates();
         var keys = identity.isPresent() ? keys(identity.get()) : new KeyManager[0];
@@ -73,7 +73,7 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
         }
     }
 
-    /// Shows this certificate.
+    /// Returns key managers that present the given certificate chain.
     public static KeyManagerFactory showing(PrivateKey key, List<X509Certificate> chain)
             throws GeneralSecurityException, IOException {
         var store = emptyStore();
@@ -83,7 +83,7 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
         return factory;
     }
 
-    /// Accepts certificates that one of these has signed.
+    /// Returns trust managers that accept certificates signed by one of the given CAs.
     public static TrustManagerFactory trusting(List<X509Certificate> issuers)
             throws GeneralSecurityException, IOException {
         var store = emptyStore();

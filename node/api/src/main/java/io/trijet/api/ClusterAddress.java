@@ -12,20 +12,21 @@ public sealed interface ClusterAddress {
     /// HTTP addresses of nodes, or that of a lab; at least one.
     record Urls(List<String> urls) implements ClusterAddress {}
 
-    /// Name servers, separated by semicolons as RocketMQ's clients want them.
+    /// Name server addresses, separated by semicolons as RocketMQ's clients expect.
     record NameServers(String addresses) implements ClusterAddress {}
 
     /// The configuration file of one of the cluster's nodes.
     record ConfigFile(Path path) implements ClusterAddress {}
 
-    /// Lists are separated by commas or semicolons. Throws `IllegalArgumentException` with the forms that there are.
+    /// Parses the option's value, in which commas or semicolons separate list entries. Throws
+    /// `IllegalArgumentException` with the accepted forms if the value is invalid.
     static ClusterAddress parse(String text) {
         var parts = Stream.of(text.split("[,;]", -1))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
                 .toList();
         if (!parts.isEmpty() && parts.stream().allMatch(part -> part.matches("https?://.+"))) return new Urls(parts);
-        // A port alone is on the host of the entry before it.
+        // An entry that is only a port uses the host of the previous entry.
         if (!parts.isEmpty()
                 && parts.getFirst().contains(":")
                 && parts.stream().allMatch(part -> part.matches("([^/]+:)?[0-9]{1,5}")))

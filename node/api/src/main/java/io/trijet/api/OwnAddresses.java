@@ -9,7 +9,7 @@ import java.net.NetworkInterface;
 public final class OwnAddresses {
     private OwnAddresses() {}
 
-    /// True for an address or name of this machine.
+    /// Returns whether `host` is an address or name of this machine.
     public static boolean has(String host) {
         try {
             var ip = InetAddress.getByName(host);

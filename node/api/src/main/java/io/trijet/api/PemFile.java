@@ -22,14 +22,14 @@ public record PemFile(Path file, String text) {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
-    /// One block: what it says to be, lines with `name: value` before the data, and the data.
+    /// A PEM block: its label, any `name: value` header lines, and the Base64 data.
     record Block(String label, String headers, String base64) {
         byte[] bytes() {
             return Base64.getMimeDecoder().decode(base64);
         }
     }
 
-    /// The exception says in a sentence what is wrong.
+    /// Reads the file. Throws `IOException` with a message for the user if it is missing or unreadable.
     public static PemFile read(Path file) throws IOException {
         try {
             return new PemFile(file, Files.readString(file, StandardCharsets.ISO_8859_1));
@@ -56,7 +56,7 @@ public record PemFile(Path file, String text) {
         return blocks;
     }
 
-    /// All certificates, in the file's order.
+    /// Returns all certificates in file order.
     public List<X509Certificate> certificates() throws IOException {
         var found = new ArrayList<X509Certificate>();
         try {
@@ -72,8 +72,8 @@ public record PemFile(Path file, String text) {
         return found;
     }
 
-    /// The first certificate with those that lead to its issuer, in that order, each once: servers have to send them
-    /// so, and issuers' files have them in any order, sometimes twice.
+    /// Returns the certificate chain without duplicates, leaf first and each certificate followed by its issuer.
+    /// Servers must send this order, but files from CAs may have any order and repeat certificates.
     public List<X509Certificate> chain() throws IOException {
         var left = new ArrayList<>(certificates());
         Optional<X509Certificate> next = left.stream()

@@ -40,7 +40,8 @@ public final class PrivateKeyFile {
 
     private PrivateKeyFile() {}
 
-    /// `password` is for an encrypted key. The exception says in a sentence what is wrong, and what to do.
+    /// Reads the file's first private key, decrypting it with `password` if it is encrypted. On failure, throws
+    /// `IOException` with the problem and its remedy.
     public static PrivateKey read(Path file, Optional<String> password) throws IOException {
         for (var block : PemFile.read(file).blocks()) {
             if (!block.label().endsWith("PRIVATE KEY")) continue;
@@ -75,7 +76,7 @@ public final class PrivateKeyFile {
         try {
             var encrypted = new EncryptedPrivateKeyInfo(bytes);
             var parameters = encrypted.getAlgParameters();
-            // PBES2 names what it is made of only in the text of its parameters.
+            // For PBES2, only the parameters' `toString` names the key derivation function and cipher.
             var algorithm = encrypted.getAlgName().equals("PBES2") ? parameters.toString() : encrypted.getAlgName();
             var key = SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray()));
             var cipher = Cipher.getInstance(algorithm);
@@ -86,7 +87,7 @@ public final class PrivateKeyFile {
         }
     }
 
-    /// The runtime cannot determine a key's algorithm from its first bytes.
+    /// Decodes the key by trying each algorithm, because the JDK cannot detect the algorithm from the encoding.
     private static PrivateKey key(PKCS8EncodedKeySpec spec) throws GeneralSecurityException {
         GeneralSecurityException last = new GeneralSecurityException("unsupported key algorithm");
         for (var algorithm : ALGORITHMS) {
@@ -104,7 +105,7 @@ public final class PrivateKeyFile {
                 element(SEQUENCE, joined(VERSION, element(SEQUENCE, algorithm), element(OCTETS, key))));
     }
 
-    /// The curve of `SEQUENCE { INTEGER 1, OCTET STRING { key }, [0] { curve }, ... }`.
+    /// Extracts the curve from a SEC 1 key: `SEQUENCE { INTEGER 1, OCTET STRING { key }, [0] { curve }, ... }`.
     private static byte[] curve(byte[] key) {
         int at = contentOf(key, 0);
         while (at < key.length) {
@@ -117,7 +118,7 @@ public final class PrivateKeyFile {
         throw new IllegalArgumentException("the key does not name its curve");
     }
 
-    /// Where the content of the element at this place begins.
+    /// Returns the offset of the content of the DER element that starts at offset `at`.
     private static int contentOf(byte[] der, int at) {
         int first = der[at + 1] & 0xff;
         return at + 2 + (first < 0x80 ? 0 : first & 0x7f);

@@ -15,12 +15,12 @@ public final class TlsFailure extends SSLException {
         remedy = remedy(cause);
     }
 
-    /// What to do.
+    /// Returns advice on how to fix the failure.
     public String remedy() {
         return remedy;
     }
 
-    /// The runtime distinguishes these cases only in its messages.
+    /// Chooses the advice by the exception's text, because the JDK distinguishes these cases only in its messages.
     private static String remedy(SSLException cause) {
         var text = new StringBuilder();
         for (Throwable each = cause; each != null; each = each.getCause())

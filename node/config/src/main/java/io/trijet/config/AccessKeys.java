@@ -99,7 +99,8 @@ public final class AccessKeys {
         return Optional.of(user);
     }
 
-    /// Those in a file that is closed to others; `key` is the one that names it.
+    /// Reads credentials from a file that other users must not be able to access. `key` is the configuration key
+    /// that names the file.
     static Credentials credentials(String key, Path file) throws ConfigException {
         try {
             return Credentials.parse(SecretFile.read(key, file));

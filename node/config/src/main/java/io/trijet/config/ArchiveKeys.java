@@ -69,7 +69,7 @@ final class ArchiveKeys {
         return List.of(ARCHIVE, REGION, ENDPOINT, ADDRESSING, TRUST, ACCESS_KEY, SECRET_FILE, MACHINE, GRACE);
     }
 
-    /// Empty if there is no archive.
+    /// Returns the archive settings; empty if no archive is configured.
     static Optional<ArchiveSettings> settings(Configuration values) throws ConfigException {
         var place = values.get(ARCHIVE);
         if (place.isEmpty()) return Optional.empty();
@@ -86,7 +86,8 @@ final class ArchiveKeys {
                 access(values)));
     }
 
-    /// Where virtual-hosted style is impossible, the client library would use path style without a word.
+    /// Returns the addressing style. Rejects virtual-hosted style where it is impossible, because the client
+    /// library would silently fall back to path style.
     private static Addressing addressing(Configuration values, String bucket) throws ConfigException {
         var addressing = values.get(ADDRESSING);
         if (addressing != Addressing.VIRTUAL) return addressing;

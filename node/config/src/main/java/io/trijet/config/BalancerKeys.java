@@ -35,7 +35,8 @@ final class BalancerKeys {
         return List.of(PUBLIC_HOST, PUBLIC_PORTS, PROXY_PROTOCOL_FROM);
     }
 
-    /// `own` are this node's ports for the shards, also for later ones.
+    /// Returns the load balancer's address; empty without `public-host`. `own` lists this node's client ports for
+    /// existing and future shards.
     static Optional<PublicAddress> publicAddress(Configuration values, List<Integer> own, int shards)
             throws ConfigException {
         var host = values.get(PUBLIC_HOST);

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 ///
 /// Values are parsed as in the file, and rejected with the same messages.
 public record ChangedConfiguration(Configuration started) implements SettingsReader {
-    /// Every key's value and source, with these changes.
+    /// Returns the startup configuration with the given overrides applied.
     public Configuration with(Changes changes) {
         return started.with(changes.cluster(), changes.node());
     }

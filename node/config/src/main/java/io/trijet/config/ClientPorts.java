@@ -31,8 +31,8 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         vip = List.copyOf(vip);
     }
 
-    /// `first` is the port of `broker-listen`; `others` are the known ports of this machine and of other
-    /// members, `clients` those of them where clients reach other members.
+    /// Assigns the ports. `first` is the port of `broker-listen`. `others` holds the known ports of this machine
+    /// and of other members, and `clients` the subset that are other members' client ports.
     static ClientPorts of(Configuration values, int first, int shards, Set<Integer> others, Set<Integer> clients)
             throws ConfigException {
         check(first, values.get(Keys.SHARD_PORTS).orElse(List.of()), clients);
@@ -51,13 +51,14 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         return new ClientPorts(ofShards, spare, vip);
     }
 
-    /// True if a member with one of these first ports uses `port` by default, for an existing or a later shard.
+    /// Returns whether a member whose first port is in `firstPorts` uses `port` by default, for an existing or a
+    /// future shard.
     private static boolean isUsualForAny(Set<Integer> firstPorts, int port) {
         return firstPorts.stream()
                 .anyMatch(first -> usual(first, NodeConfig.MAX_SHARDS).contains(port));
     }
 
-    /// What `group-ports` has more than it needs now, and then the usual ones.
+    /// Returns the ports for future shards: the unused entries of `group-ports`, followed by default ports.
     private static List<Integer> spare(
             Configuration values, int first, int shards, List<Integer> ofShards, Set<Integer> others) {
         boolean areShared = ofShards.isEmpty() && shards > 1;
@@ -76,7 +77,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         var given = values.get(Keys.SHARD_PORTS);
         if (given.isPresent()) return given(given.get(), first, shards);
         var usual = usual(first, shards);
-        // An existing configuration may use these ports for something else; then nothing changes for it.
+        // If the configuration already uses a default port for something else, all shards keep sharing one port.
         boolean areFree = usual.getLast() <= HIGHEST && usual.stream().skip(1).noneMatch(port -> others.contains(port));
         return areFree ? usual : List.of();
     }
@@ -98,7 +99,8 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         return all;
     }
 
-    /// Also those for shards that come later: a node could not start with them then.
+    /// Checks `group-ports` for conflicts. This includes the ports of future shards, where a conflict would prevent
+    /// the node from starting later.
     private static void check(int first, List<Integer> given, Set<Integer> otherMembers) throws ConfigException {
         var all = new ArrayList<>(List.of(first));
         all.addAll(given);
@@ -107,9 +109,9 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         checkVip(all, otherMembers);
     }
 
-    /// Older clients and the Dashboard connect 2 ports below the advertised one, whether the node listens there or
-    /// not. If they reach another shard or member there, their messages and offsets are misdirected without an
-    /// error.
+    /// Rejects client ports that are 2 apart. Older clients and the Dashboard connect 2 ports below the advertised
+    /// one, whether the node listens there or not. If they reach another shard or member there, their messages and
+    /// offsets are misdirected without an error.
     private static void checkVip(List<Integer> ports, Set<Integer> otherMembers) throws ConfigException {
         for (int port : ports.stream().skip(1).toList()) {
             for (int neighbour : new int[] {port - VIP_STEP, port + VIP_STEP}) {
@@ -125,7 +127,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         }
     }
 
-    /// Default ports for all shards of a member whose first shard is at `broker`.
+    /// Returns the default ports for all shards of a member whose first shard is at `broker`.
     static List<Integer> usual(Address broker, int shards) {
         return usual(broker.port(), shards);
     }

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// The value and source of every key. Flags override the environment, which overrides the file, which overrides the
 /// default. Immutable; reports all problems at once.
 public final class Configuration {
-    /// Mark of keys that may change while a node runs, in the list of all keys.
+    /// The suffix in the key reference that marks keys that can be changed at runtime.
     static final String LIVE = " [while running]";
 
     private final Map<String, Entry> entries;
     private final List<String> notes;
 
-    /// A value as text and parsed; `source` is where it was set.
+    /// A key's value, both as text and parsed. `source` is where it was set.
     private record Entry(Key<?> key, String text, String source, Object value) {}
 
     private Configuration(Map<String, Entry> entries, List<String> notes) {
@@ -63,7 +63,8 @@ public final class Configuration {
         return new Configuration(entries, notes);
     }
 
-    /// RocketMQ's `brokerRole = ASYNC_MASTER` is also the role of a broker without slaves.
+    /// Switches to mode `single` if `brokerRole = ASYNC_MASTER` is set without members, because RocketMQ also uses
+    /// that role for a broker without slaves.
     private static void standAlone(Map<String, Entry> entries) throws ConfigException {
         var mode = Objects.requireNonNull(entries.get(Keys.MODE.name()));
         boolean isMaster =
@@ -75,8 +76,8 @@ public final class Configuration {
             entries.put(Keys.MODE.name(), read(Keys.MODE, "single", mode.source() + ", without members"));
     }
 
-    /// Lets all members on several machines use the same file: the node is the member whose address this
-    /// machine has, and clients reach it there.
+    /// Derives this node's name and client addresses, unless they are set, from the member whose address belongs to
+    /// this machine. Members on different machines can therefore use the same file.
     private static void findSelf(Map<String, Entry> entries) throws ConfigException {
         boolean isNamed = !isDefault(entries, Keys.NODE);
         boolean isReached = !isDefault(entries, Keys.BROKER_LISTEN) || !isDefault(entries, Keys.BROKER_HOST);
@@ -105,7 +106,7 @@ public final class Configuration {
     }
 
     private static <T> T value(Map<String, Entry> entries, Key<T> key) {
-        @SuppressWarnings("unchecked") // Read by this very key.
+        @SuppressWarnings("unchecked") // The same key parsed the value.
         var value = (T) Objects.requireNonNull(entries.get(key.name())).value();
         return value;
     }
@@ -126,7 +127,8 @@ public final class Configuration {
         return read(key, key.defaultText(), "default");
     }
 
-    /// The layer's value for this key; null if it has none.
+    /// Returns the key's entry in one source (flags or file), under its name or an alias; null if it is not set
+    /// there.
     private static @Nullable Entry layer(Key<?> key, Map<String, String> values, String source) throws ConfigException {
         Entry found = null;
         var own = values.get(key.name());
@@ -160,8 +162,9 @@ public final class Configuration {
         }
     }
 
-    /// With what the cluster has set while it runs, for all nodes and then for this one, which count more than all
-    /// else. What is no key here, or not one that may change, changes nothing: a node of another version knows it.
+    /// Returns a copy with the runtime overrides applied: first the cluster-wide ones, then this node's. They take
+    /// precedence over all other sources. Unknown keys and keys that need a restart are ignored, since they may
+    /// come from a node of another version.
     Configuration with(Map<String, String> cluster, Map<String, String> node) {
         var changed = new LinkedHashMap<>(entries);
         for (var key : Keys.all()) {
@@ -181,13 +184,14 @@ public final class Configuration {
         }
     }
 
-    /// What these values say for the key, under any of its names, in the notation of the file; null if nothing.
+    /// Returns the key's value in `values`, under its name or an alias, in the file's notation; null if it is not
+    /// set.
     static @Nullable String text(Key<?> key, Map<String, String> values) throws ConfigException {
         var found = layer(key, values, "");
         return found == null ? null : found.text();
     }
 
-    /// Each key's value, for programs.
+    /// Returns every key's value and source in the form of the HTTP API.
     public List<NodeSettings.Setting> settings() {
         return entries.values().stream()
                 .map(entry -> new NodeSettings.Setting(
@@ -202,12 +206,12 @@ public final class Configuration {
         return value(entries, key);
     }
 
-    /// Whether nobody set it.
+    /// Returns whether the key was left unset.
     public boolean isDefault(Key<?> key) {
         return isDefault(entries, key);
     }
 
-    /// The source of the value, for messages.
+    /// Returns where the key's value was set, for use in messages.
     public String source(Key<?> key) {
         return entry(key).source();
     }
@@ -218,12 +222,12 @@ public final class Configuration {
         return entry;
     }
 
-    /// Settings that were accepted but have no effect.
+    /// Returns notes on the settings that were accepted but have no effect.
     public List<String> notes() {
         return notes;
     }
 
-    /// One line per key with value and source, then the ignored settings.
+    /// Returns one line per key with its value and source, followed by the ignored settings.
     public String print() {
         var text = new StringBuilder();
         for (var entry : entries.values()) {
@@ -234,7 +238,7 @@ public final class Configuration {
         return text.toString();
     }
 
-    /// One line per key with default and meaning.
+    /// Returns one line per key with its default and description.
     public static String reference() {
         var text = new StringBuilder();
         for (var key : Keys.all()) {

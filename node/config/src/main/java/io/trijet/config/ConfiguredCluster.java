@@ -10,7 +10,8 @@ import java.util.Optional;
 public final class ConfiguredCluster {
     private ConfiguredCluster() {}
 
-    /// As the named file says, or the usual one if it is there and may be read.
+    /// Reads the cluster's addresses from the given configuration file, or else from the default file if it is
+    /// readable.
     public static Optional<ClusterAddresses> find(Optional<Path> named) throws ConfigException {
         var file =
                 named.or(() -> Optional.of(Path.of(ClusterAddresses.USUAL_FILE)).filter(Files::isReadable));

@@ -50,7 +50,7 @@ final class ConfiguredSettings {
         return withChanged(fixed, values);
     }
 
-    /// With the values of those keys that may change while the node runs.
+    /// Returns a copy of `others` in which the settings that can change at runtime are taken from `values`.
     static NodeConfig.Settings withChanged(NodeConfig.Settings others, Configuration values) {
         var keep = others.retention();
         return others.with(new Retention.Limits(
@@ -96,7 +96,7 @@ final class ConfiguredSettings {
                 .withCache(values.get(Keys.CACHE_BYTES));
     }
 
-    /// A size that must fit an int.
+    /// Returns a size as an `int`. Throws `IllegalArgumentException` if it is too large.
     static int size(Configuration values, Key<Long> key) {
         long size = values.get(key);
         if (size <= Integer.MAX_VALUE) return (int) size;

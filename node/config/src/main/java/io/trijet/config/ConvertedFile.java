@@ -24,7 +24,7 @@ final class ConvertedFile {
     private final KeyNames names = new KeyNames();
     private final Map<String, Key<?>> keys = new HashMap<>();
     private final Map<String, Key.Alias> aliases = new HashMap<>();
-    /// The settings of the old file, by their names in any letter case.
+    /// The settings of the RocketMQ file, by case-insensitive name.
     private final Map<String, String> old = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     private final Map<String, String> written = new HashMap<>();
@@ -95,7 +95,8 @@ final class ConvertedFile {
         }
     }
 
-    /// `ASYNC_MASTER` is also the role of a broker without slaves.
+    /// Returns whether the setting describes a standalone broker. RocketMQ also uses the role `ASYNC_MASTER` for a
+    /// broker without slaves.
     private boolean isAlone(String name, Setting setting) {
         return name.equals("brokerRole")
                 && setting.value().toUpperCase(Locale.ROOT).contains("ASYNC_MASTER")
@@ -115,7 +116,7 @@ final class ConvertedFile {
         else toDo(setting, key.name() + " is already set to " + before + " above: keep only one");
     }
 
-    /// Where the value itself has what would begin a comment.
+    /// Quotes a value that contains a `#` that would start a comment; otherwise escapes its backslashes.
     private static String quoted(String value) {
         return value.matches("(?s).*(^|\\s)#.*") ? "\"" + value + "\"" : value.replace("\\", "\\\\");
     }
@@ -128,7 +129,8 @@ final class ConvertedFile {
         lines.add(TO_DO + setting.name() + " = " + setting.value() + ": " + what);
     }
 
-    /// RocketMQ listens at all addresses of a machine; a node by itself only for programs on the same machine.
+    /// Adds listen addresses, or a comment on how to set them. RocketMQ listens on all interfaces, whereas a
+    /// standalone node listens only on loopback by default.
     private void addAddresses() {
         if (written.containsKey(Keys.MEMBERS.name()) || written.containsKey(Keys.BROKER_LISTEN.name())) return;
         var port = written.getOrDefault(Keys.LISTEN_PORT.name(), "10911");

@@ -20,7 +20,8 @@ public final class HeapEstimate {
 
     private HeapEstimate() {}
 
-    /// Few groups consume in order, so locks count only as far as an operator has raised their limit.
+    /// Estimates the size of the broker state at the configured limits. Few groups consume in order, so only the
+    /// queue locks above the default limit are counted.
     private static long stateBytes(NodeConfig config) {
         var limits = config.limits();
         long locks = Math.max(0, limits.get(Limit.MAX_QUEUE_LOCKS) - Limit.MAX_QUEUE_LOCKS.standard());
@@ -35,19 +36,19 @@ public final class HeapEstimate {
         return Math.ceilDiv(config.limits().get(Limit.MAX_REGISTERED_BYTES), perMebibyte);
     }
 
-    /// A node has the offsets and locks of those broker names only whose messages it keeps.
+    /// Returns the number of shards that have a replica on this node. A node holds offsets and locks only for them.
     private static long keptCount(NodeConfig config) {
         return IntStream.range(0, config.shards().size())
                 .filter(shard -> config.nodes().keeps(shard, config.self()))
                 .count();
     }
 
-    /// The value of `-Xmx`.
+    /// Returns the required heap size (`-Xmx`) in MiB.
     public static long mebibytes(NodeConfig config) {
         return Math.max(StateSize.heapMebibytes(stateBytes(config)), clientHeapMebibytes(config));
     }
 
-    /// Says what to set if the heap is too small; empty if it is large enough.
+    /// Returns a warning with the settings to change if the heap is too small; otherwise empty.
     public static Optional<String> shortage(NodeConfig config, long heapBytes) {
         long needed = mebibytes(config);
         if (needed <= StateSize.optionMebibytes(heapBytes)) return Optional.empty();

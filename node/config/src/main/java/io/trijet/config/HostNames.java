@@ -11,7 +11,8 @@ import java.util.Optional;
 final class HostNames {
     private HostNames() {}
 
-    /// The address with an IP address for its host name. `source` names the setting in error messages.
+    /// Returns the address with its host name resolved to an IP address. `source` names the setting in error
+    /// messages.
     static Address resolved(Address address, String source) throws ConfigException {
         var host = address.host();
         if (host.startsWith("[") || host.equals("localhost")) return address;
@@ -27,7 +28,7 @@ final class HostNames {
         }
     }
 
-    /// Empty for a name that cannot be resolved.
+    /// Returns the host's IP address; empty if the name cannot be resolved.
     static Optional<String> ip(String host) {
         try {
             return Optional.of(text(InetAddress.getByName(host)));
@@ -41,7 +42,7 @@ final class HostNames {
         return text.indexOf(':') >= 0 ? "[" + text + "]" : text;
     }
 
-    /// False for a name that cannot be resolved.
+    /// Returns whether the host resolves to a loopback address; false if it cannot be resolved.
     static boolean isLoopback(Address address) {
         try {
             return InetAddress.getByName(address.host()).isLoopbackAddress();

@@ -41,13 +41,13 @@ public final class Key<T> {
         return alias(rocketName, UnaryOperator.identity());
     }
 
-    /// A key whose value is the path of a file or directory.
+    /// Marks the key's value as the path of a file or directory.
     Key<T> ofPath() {
         meant = Key::path;
         return this;
     }
 
-    /// A key whose value may change while the node runs. Never one of a path, an address or a permission.
+    /// Marks the key as changeable at runtime. Must not be used for paths, addresses or permissions.
     Key<T> live() {
         isLive = true;
         return this;
@@ -69,7 +69,7 @@ public final class Key<T> {
         }
     }
 
-    /// Cleans a value as it was written (`WrittenValue`).
+    /// Normalizes a value as the operator wrote it; see `WrittenValue`.
     String meant(String text) {
         return meant.apply(text);
     }
@@ -90,12 +90,12 @@ public final class Key<T> {
         return aliases;
     }
 
-    /// An `IllegalArgumentException` says what is wrong with the text.
+    /// Parses a value. Throws `IllegalArgumentException` with the reason if it is invalid.
     public T read(String text) {
         return reader.apply(text);
     }
 
-    /// The environment variable that sets it.
+    /// Returns the name of the environment variable that sets this key.
     String environmentName() {
         return "TRIJET_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// Maps names in a configuration to keys, ignoring case.
 final class KeyNames {
     private final Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    /// Those that have an effect: what a mistyped name may have meant.
+    /// The key names and aliases that have an effect. Suggestions for a mistyped name come from this list.
     private final List<String> useful = new ArrayList<>();
 
     KeyNames() {
@@ -24,12 +24,12 @@ final class KeyNames {
         RocketKeys.names().forEach(name -> known.put(name, name));
     }
 
-    /// The name as it is spelled; empty for one that is none.
+    /// Returns the canonical spelling of a name; empty if the name is unknown.
     Optional<String> spelled(String name) {
         return Optional.ofNullable(known.get(name));
     }
 
-    /// The effective values by their keys' own names. Adds errors to `problems`, and ignored settings to
+    /// Returns the effective values by canonically spelled name. Adds errors to `problems`, and ignored settings to
     /// `notes`.
     Map<String, String> meant(String where, Map<String, String> written, List<String> problems, List<String> notes) {
         var meant = new TreeMap<String, String>();
@@ -56,7 +56,7 @@ final class KeyNames {
         return meant;
     }
 
-    /// What is said about a name that is none.
+    /// Returns the error message for an unknown name.
     String unknown(String name) {
         if (name.startsWith("["))
             return "'" + name + "' is a section header, which this format does not support: delete the line";

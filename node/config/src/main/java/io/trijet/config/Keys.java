@@ -50,7 +50,7 @@ public final class Keys {
             "",
             "other nodes' client addresses: n0@host:port,...; default: member port minus 1",
             Keys::members);
-    /// Empty: the default of the mode.
+    /// The broker names; an empty list selects the default for the replication mode.
     public static final Key<List<String>> BROKER_NAMES = key(
                     "groups", "", "broker names; default: " + ShardsByMode.TEXT, Keys::names)
             .alias("brokerName");
@@ -89,7 +89,8 @@ public final class Keys {
     public static final Key<Integer> LISTEN_PORT = key(
                     "broker-port", "", "overrides the port of broker-listen", text -> text.isEmpty() ? -1 : port(text))
             .alias("listenPort");
-    /// Empty: the default ports. An empty list: none.
+    /// The client ports of the shards after the first. An empty `Optional` selects the default ports; with an empty
+    /// list, all shards share one port.
     public static final Key<Optional<List<Integer>>> SHARD_PORTS = key(
             "group-ports",
             "",
@@ -105,7 +106,7 @@ public final class Keys {
             BooleanWords::parse);
     public static final Key<Optional<Address>> NAMESRV_LISTEN =
             key("namesrv-listen", "127.0.0.1:9876", "name server address, or none", Keys::address);
-    /// Empty: the default port, if it is free.
+    /// The gRPC listen address; an empty string selects the default port if it is free.
     public static final Key<String> GRPC_LISTEN = key(
             "grpc-listen",
             "",
@@ -335,7 +336,7 @@ public final class Keys {
         throw new IllegalArgumentException("expected one of " + String.join(", ", LOG_LEVELS));
     }
 
-    /// Who has a new node taken into its cluster: an operator, or the node itself.
+    /// How a new node joins its cluster: through an operator's command, or automatically.
     public enum Joining {
         MANUAL,
         AUTO
@@ -351,7 +352,7 @@ public final class Keys {
         return isDLedger ? ReplicationMode.RAFT : choice(ReplicationMode.class, text);
     }
 
-    /// The constant with this name, in any case.
+    /// Returns the enum constant with the given name, ignoring case.
     static <E extends Enum<E>> E choice(Class<E> type, String text) {
         var names = new ArrayList<String>();
         for (var each : type.getEnumConstants()) {

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /// Keys for the limits that error messages name, most of them from the table `Limit`. `docs/limits.md` explains them.
 final class LimitKeys {
-    /// Limits of what waits, which the parts of a node that keep it are made with.
+    /// The limits on pending work. They cannot change at runtime, because components read them when constructed.
     private static final Set<Limit> READ_AT_START = EnumSet.of(
             Limit.MAX_UNACKNOWLEDGED_COUNT,
             Limit.MAX_UNACKNOWLEDGED_BYTES,
@@ -38,7 +38,7 @@ final class LimitKeys {
             "largest state snapshot a replica accepts, below 2GiB",
             Units::bytes);
 
-    /// In the life of no cluster.
+    /// A duration that is effectively infinite.
     private static final Duration NEVER = Duration.ofDays(3650);
 
     private record LimitKey(Limit limit, Key<Long> key) {}

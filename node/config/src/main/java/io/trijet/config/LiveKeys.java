@@ -12,7 +12,8 @@ import java.util.TreeMap;
 final class LiveKeys {
     private LiveKeys() {}
 
-    /// The values by the keys' own names, in the notation of the file. Reports all problems at once.
+    /// Validates the values and returns them by canonical key name, in the file's notation. Reports all problems at
+    /// once.
     static SortedMap<String, String> values(Map<String, String> given) throws ConfigException {
         var problems = new ArrayList<String>();
         var meant = new KeyNames().meant("not changed", given, problems, problems);
@@ -31,7 +32,8 @@ final class LiveKeys {
         return values;
     }
 
-    /// The own name of the key that is called so.
+    /// Returns the canonical name for a key name or alias. Throws `IllegalArgumentException` if the key is unknown
+    /// or needs a restart.
     static String key(String name) {
         var names = new KeyNames();
         var spelled = names.spelled(name).orElse(name);

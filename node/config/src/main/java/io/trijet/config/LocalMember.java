@@ -25,7 +25,7 @@ final class LocalMember {
         return own.size() == 1 ? Optional.of(own.getFirst()) : Optional.empty();
     }
 
-    /// True for a non-loopback address of this machine.
+    /// Returns whether `host` is a non-loopback address of this machine.
     static boolean isHere(String host) {
         try {
             var ip = InetAddress.getByName(host);

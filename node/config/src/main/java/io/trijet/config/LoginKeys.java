@@ -49,7 +49,8 @@ final class LoginKeys {
         return List.of(ISSUER, CLIENT_ID, CLIENT_SECRET, SCOPES, ROLES, ROLE_MAPPING, TRUST);
     }
 
-    /// Separated by commas or spaces (RFC 6749 3.3). Without `openid` a provider issues no ID token, so it is added.
+    /// Parses scopes separated by commas or spaces (RFC 6749 3.3). Always adds `openid`, without which a provider
+    /// issues no ID token.
     private static List<String> scopes(String text) {
         var scopes = new LinkedHashSet<>(List.of("openid"));
         for (var scope : text.split("[,\\s]+", -1)) {
@@ -60,7 +61,8 @@ final class LoginKeys {
         return List.copyOf(scopes);
     }
 
-    /// Empty if people do not log in. Without a cluster's secret each node knows only who logged in there.
+    /// Returns the login settings; empty if no provider is configured. Without a cluster secret, a session is valid
+    /// only on the node that created it.
     static Optional<LoginSettings> settings(Configuration values, Optional<ClusterSecret> secret)
             throws ConfigException {
         var issuer = values.get(ISSUER);

@@ -27,8 +27,8 @@ public record LoginSettings(
         scopes = List.copyOf(scopes);
     }
 
-    /// Throws `IllegalArgumentException` unless what is asked there stays secret: HTTPS, or plain HTTP on this
-    /// machine.
+    /// Returns the URI if it uses HTTPS, or plain HTTP on loopback. Otherwise throws `IllegalArgumentException`,
+    /// because requests would not be confidential.
     public static URI checked(URI uri) {
         boolean isSecret = "https".equals(uri.getScheme()) || ("http".equals(uri.getScheme()) && isLoopback(uri));
         if (uri.getHost() == null || !isSecret)
@@ -36,7 +36,7 @@ public record LoginSettings(
         return uri;
     }
 
-    /// By its address, or the name that every machine has for itself: no name server is believed.
+    /// Returns whether the host is `localhost` or a literal loopback address. DNS is not trusted for this check.
     private static boolean isLoopback(URI uri) {
         var host = String.valueOf(uri.getHost());
         if (host.equals("localhost")) return true;
@@ -48,7 +48,7 @@ public record LoginSettings(
         }
     }
 
-    /// Never shows secrets.
+    /// Returns a description that omits the secrets.
     @Override
     public String toString() {
         return "login at " + issuer + " as " + clientId;

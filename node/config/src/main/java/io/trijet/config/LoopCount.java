@@ -13,7 +13,7 @@ final class LoopCount {
 
     private LoopCount() {}
 
-    /// Empty for `auto`.
+    /// Parses the `loops` setting; empty for `auto`.
     static OptionalInt parse(String text) {
         if (text.toLowerCase(Locale.ROOT).equals("auto")) return OptionalInt.empty();
         try {

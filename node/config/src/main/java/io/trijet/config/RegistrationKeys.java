@@ -45,7 +45,8 @@ final class RegistrationKeys {
         return List.of(NAME_SERVERS, USER_FILE, TRUST, FOREIGN_BROKERS);
     }
 
-    /// `shareAddress`: several broker names have one address for clients.
+    /// Returns the registration settings. `shareAddress` is true if several broker names share one client address,
+    /// which rules out registration.
     static RegistrationSettings settings(Configuration values, boolean shareAddress) throws ConfigException {
         var nameServers = values.get(NAME_SERVERS);
         if (nameServers.isEmpty()) return RegistrationSettings.NONE;

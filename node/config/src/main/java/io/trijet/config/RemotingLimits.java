@@ -45,21 +45,22 @@ public record RemotingLimits(
             64L << 20,
             List.of());
 
-    /// Each client may have so much waiting, whatever the total is.
+    /// The number of unsent bytes that each client is allowed regardless of the total.
     private static final int FAIR_BYTES = 16 << 10;
 
-    /// Maximum number of clients for this limit of open files.
+    /// Returns the maximum number of connections under the given limit of open files.
     public long connectionsWith(long openFiles) {
         return Math.clamp(openFiles - filesKept, 0, connections);
     }
 
-    /// True if a client with `queued` waiting bytes, out of `total` for all, must read before it may send more
-    /// requests.
+    /// Returns whether a client must read its responses before it may send more requests. `queued` is the client's
+    /// unsent bytes, and `total` those of all clients.
     public boolean isCrowded(long queued, long total) {
         return total > totalOutboundBytes && queued > FAIR_BYTES;
     }
 
-    /// The most memory that the answers for all clients of a loop take before a connection is closed.
+    /// Returns the maximum memory that the responses to all clients of a loop may use before a connection is
+    /// closed.
     public long maxCopiedBytes() {
         return 2 * Math.max(totalOutboundBytes, outboundBytes);
     }

@@ -16,18 +16,18 @@ import java.util.function.Function;
 final class RocketKeys {
     private static final String IGNORED_KEYS = "ignored-rocketmq-keys.txt";
     private static final Answer NOT_NEEDED = new Answer.Ignored("a node already behaves this way");
-    /// The answers by key; each sees the value.
+    /// For each RocketMQ key, a function from its value to its treatment.
     private static final Map<String, Function<String, Answer>> ANSWERS = answers();
 
-    /// Treatment of a key with its value.
+    /// The treatment of a RocketMQ key with a given value.
     sealed interface Answer {
-        /// It may stay in the file.
+        /// The key has no effect and may stay in the file.
         record Ignored(String reason) implements Answer {}
 
-        /// `advice` says what to do instead.
+        /// The key is not supported; `advice` says what to do instead.
         record Rejected(String advice) implements Answer {}
 
-        /// The same is said by another key. `more` goes on in the sentence.
+        /// The key must be replaced by `key = value`. `more` is appended to the advice.
         record Replaced(String key, String value, String more) implements Answer {
             String advice() {
                 return "write " + key + " = " + value + " instead" + more;
@@ -41,7 +41,7 @@ final class RocketKeys {
         return ANSWERS.keySet();
     }
 
-    /// Empty for a key that is not RocketMQ's, or that means the same as one of a node's own.
+    /// Returns the treatment of a RocketMQ key; empty if the key is not RocketMQ's, or is an alias of a Trijet key.
     static Optional<Answer> answer(String name, String value) {
         return Optional.ofNullable(ANSWERS.get(name)).map(answer -> answer.apply(WrittenValue.plain(value)));
     }
@@ -54,7 +54,8 @@ final class RocketKeys {
         return answers;
     }
 
-    /// Parses a reason that ends in a colon, followed by indented lines of keys.
+    /// Loads the ignored keys from a resource, in which each reason ends in a colon and is followed by indented
+    /// lines of keys.
     private static Map<String, Answer> ignored() {
         var ignored = new LinkedHashMap<String, Answer>();
         try (var stream = Objects.requireNonNull(RocketKeys.class.getResourceAsStream(IGNORED_KEYS), IGNORED_KEYS)) {
@@ -70,7 +71,7 @@ final class RocketKeys {
         }
     }
 
-    /// Who takes part, where, and with which files.
+    /// Adds the keys for cluster membership, addresses and storage paths.
     private static void addCluster(Map<String, Function<String, Answer>> answers) {
         answers.put(
                 "dLegerPeers",

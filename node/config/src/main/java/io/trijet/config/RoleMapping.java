@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 /// `,`.
 public record RoleMapping(Map<String, List<String>> rolesByGroup) {
     private static final String FORM = "GROUP -> ROLE,ROLE; GROUP -> ROLE";
-    /// Printable ASCII without space and colon, as in `trijet acl`.
+    /// A valid role name: printable ASCII without spaces or colons, as in `trijet acl`.
     private static final Pattern ROLE = Pattern.compile("[!-~&&[^:]]+");
 
     public RoleMapping {
         rolesByGroup = Map.copyOf(rolesByGroup);
     }
 
-    /// Throws `IllegalArgumentException` with the expected form.
+    /// Parses a mapping. Throws `IllegalArgumentException` with the expected form if it is malformed.
     public static RoleMapping parse(String text) {
         var rolesByGroup = new HashMap<String, List<String>>();
         for (var entry : text.split(";", -1)) {
@@ -42,7 +42,7 @@ public record RoleMapping(Map<String, List<String>> rolesByGroup) {
                 + "' is not a valid role name: use ASCII without spaces or colons");
     }
 
-    /// Keycloak writes groups as paths: `/operators`.
+    /// Removes a leading slash, because Keycloak writes groups as paths such as `/operators`.
     private static String withoutSlash(String group) {
         return group.startsWith("/") ? group.substring(1) : group;
     }
@@ -51,7 +51,7 @@ public record RoleMapping(Map<String, List<String>> rolesByGroup) {
         return rolesByGroup.isEmpty();
     }
 
-    /// The roles of a member of these groups, each once.
+    /// Returns the distinct roles that the given groups grant.
     public List<String> roles(List<String> groups) {
         return groups.stream()
                 .map(RoleMapping::withoutSlash)

@@ -44,8 +44,9 @@ public record ServerConfig(
     private static final int USUAL_GRPC_PORT = 8081;
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
-    /// Addresses on which this node listens; the member address is in `members`. `openPages` of HTTP need no user.
-    /// `publicUrl` is where browsers reach `http` through a proxy.
+    /// The addresses on which this node listens, except the member address, which is in `memberAddresses`.
+    /// `openPages` are the HTTP routes that need no authentication. `publicUrl` is where browsers reach `http`
+    /// through a proxy.
     public record Listening(
             Address broker,
             List<ClientAddress> more,
@@ -62,14 +63,17 @@ public record ServerConfig(
         }
     }
 
-    /// An address for clients of an existing or later shard, by its number. A node also starts without an optional one.
+    /// A client listen address of the existing or future shard with index `shard`. The node starts even if it
+    /// cannot bind an optional address.
     public record ClientAddress(Address listen, int shard, boolean isOptional) {}
 
-    /// `areAllowed`: operators may change the nodes of the cluster by this one. `isNew`: `members` does not name this
-    /// node. `asks`: a new node asks to be taken into the cluster.
+    /// The settings for membership changes. `areAllowed` is true if operators may add or remove nodes through this
+    /// node, `isNew` if `members` does not list this node, and `asks` if this new node requests to join
+    /// automatically.
     public record NodeChanges(boolean areAllowed, boolean isNew, boolean asks) {}
 
-    /// Number of event loops, and how many requests may wait to change to the loop of a lane.
+    /// The number of event loops, and the maximum number of requests from other loops that may be queued for a
+    /// lane.
     public record Loops(int count, int laneLimit) {
         public Loops {
             if (count < 1 || count > 64) throw new IllegalArgumentException("loops must be 1 to 64, was " + count);
@@ -77,8 +81,8 @@ public record ServerConfig(
         }
     }
 
-    /// Checks all settings together. `clusterId` is used if the configuration has none: the one in the data
-    /// directory, or a new one.
+    /// Validates all settings together. `clusterId`, which comes from the data directory or is newly generated, is
+    /// used if the configuration sets none.
     public static ServerConfig of(Configuration values, String clusterId) throws ConfigException {
         try {
             var members = members(values);
@@ -229,7 +233,8 @@ public record ServerConfig(
         return Optional.of(new ClientAddress(listen, 0, isUsual));
     }
 
-    /// Avoids the known ports of members on the same machine.
+    /// Assigns the client ports, avoiding this node's other ports and the known ports of members on the same
+    /// machine.
     private static ClientPorts ports(Configuration values, SequencedMap<NodeId, Address> members, Address broker)
             throws ConfigException {
         int shards = shards(values).size();
@@ -257,7 +262,7 @@ public record ServerConfig(
         return named.isEmpty() ? ShardsByMode.of(values.get(Keys.MODE)) : named;
     }
 
-    /// The address advertised to clients.
+    /// Returns the address that is advertised to clients.
     private static Address advertised(Configuration values, Address broker) throws ConfigException {
         var host = values.get(Keys.BROKER_HOST);
         if (!host.isEmpty())

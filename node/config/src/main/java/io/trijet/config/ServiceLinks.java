@@ -14,7 +14,8 @@ final class ServiceLinks {
 
     private ServiceLinks() {}
 
-    /// The environment without them. Each that is named like a key is noted.
+    /// Returns the environment without the service link variables that are named like a configuration key, and adds
+    /// a note for each.
     static Map<String, String> removed(Map<String, String> environment, List<String> notes) {
         var settings = new HashMap<>(environment);
         for (var key : Keys.all()) {

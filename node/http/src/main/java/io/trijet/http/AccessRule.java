@@ -24,12 +24,13 @@ public final class AccessRule {
     private final boolean isReachable;
     private final Optional<AccessToken> token;
 
-    /// For a server without a public URL.
+    /// Creates the rule for a server without a public URL.
     public AccessRule(Set<String> ownHosts, boolean isReachable, Optional<AccessToken> token) {
         this(ownHosts, Optional.empty(), isReachable, token);
     }
 
-    /// `ownHosts` are the names of this server; `isReachable` is whether other machines can reach it.
+    /// Creates the rule. `ownHosts` are the server's host names; `isReachable` is true if other machines can reach
+    /// it.
     public AccessRule(
             Set<String> ownHosts, Optional<PublicUrl> publicUrl, boolean isReachable, Optional<AccessToken> token) {
         this.publicUrl = publicUrl;
@@ -42,7 +43,7 @@ public final class AccessRule {
     /// The reason a request is rejected, with an HTTP status and a hint on what to do.
     public record Rejection(int status, String title, String why, String hint) {}
 
-    /// Empty if the request names this server, or an address.
+    /// Returns a rejection unless the request's host is a known name of this server or an IP address.
     public Optional<Rejection> rejectHost(RequestSource source) {
         var name = source.hostName();
         boolean isKnown = name.equals("localhost")
@@ -58,7 +59,7 @@ public final class AccessRule {
                         + " its configuration; behind a proxy a node needs http-public-url"));
     }
 
-    /// Empty if no page of another site sent the request.
+    /// Returns a rejection if the request comes from another site's page.
     public Optional<Rejection> rejectPage(RequestSource source) {
         if (!isCrossSite(source)) return Optional.empty();
         return Optional.of(new Rejection(
@@ -68,8 +69,9 @@ public final class AccessRule {
                 "send the request to this server directly"));
     }
 
-    /// A proxy may replace `Host`, so the public origin is accepted with any. With the public host no other origin is:
-    /// a page that was loaded from it without TLS may be anybody's.
+    /// Returns whether the request comes from another site's page. A proxy may replace `Host`, so the public origin
+    /// is accepted with any host. For the public host no other origin is accepted, because a page loaded from it
+    /// without TLS could be forged.
     private boolean isCrossSite(RequestSource source) {
         if (publicUrl.isEmpty()) return source.isCrossSite();
         var url = publicUrl.get();
@@ -77,15 +79,15 @@ public final class AccessRule {
         return isPublic ? source.isForeignTo(url.origin()) : source.isCrossSite();
     }
 
-    /// The origin of the public URL if the request came by it: it names that host, or a proxy has marked it.
+    /// Returns the public URL's origin if the request names that host or has a proxy header; otherwise empty.
     public Optional<String> publicOrigin(RequestSource source) {
         return publicUrl
                 .filter(url -> source.isProxied() || url.isHostOf(source))
                 .map(PublicUrl::origin);
     }
 
-    /// True if the caller is trusted because of where it is. `isLocal`: the peer is on this machine. A request
-    /// for the public name is a proxy's, even if no header says so.
+    /// Returns whether the caller is trusted because of its source address. `isLocal` is true if the peer is on
+    /// this machine. A request for the public host name counts as proxied even without a proxy header.
     public boolean trustsPlace(RequestSource source, boolean isLocal) {
         return !source.isProxied() && !isPublicName(source.hostName()) && (!isReachable || isLocal);
     }
@@ -94,7 +96,7 @@ public final class AccessRule {
         return publicUrl.filter(url -> url.hostName().equals(name)).isPresent();
     }
 
-    /// True if the header `Authorization` has the token.
+    /// Returns whether the given `Authorization` header contains the server's token.
     public boolean hasToken(String authorization) {
         return token.isPresent() && token.get().isIn(authorization);
     }

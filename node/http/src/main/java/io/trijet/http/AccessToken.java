@@ -13,8 +13,8 @@ public final class AccessToken {
         bytes = text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /// True if an `Authorization` header has it: as `Bearer TOKEN` or, as browsers do by themselves, as the
-    /// password of any user.
+    /// Returns whether an `Authorization` header contains this token, either as `Bearer TOKEN` or, for browsers, as
+    /// the Basic password of any user.
     public boolean isIn(String authorization) {
         if (authorization.startsWith("Bearer ")) return isSame(authorization.substring("Bearer ".length()));
         if (authorization.startsWith("Basic ")) return isSame(password(authorization.substring("Basic ".length())));
@@ -30,7 +30,7 @@ public final class AccessToken {
         }
     }
 
-    /// Compares in constant time.
+    /// Compares the given text with the token in constant time.
     private boolean isSame(String given) {
         return MessageDigest.isEqual(given.strip().getBytes(StandardCharsets.UTF_8), bytes);
     }

@@ -4,8 +4,8 @@ package io.trijet.http;
 /// The form of the response that a caller gets.
 enum AnswerForm {
     WHOLE,
-    /// For HEAD: the headers.
+    /// Headers only, for a HEAD request.
     WITHOUT_BODY,
-    /// For HTTP/1.0, which has no chunks: the connection's end is the body's.
+    /// No chunked encoding, for HTTP/1.0: the body ends when the connection closes.
     WITHOUT_CHUNKS
 }

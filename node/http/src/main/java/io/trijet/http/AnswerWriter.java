@@ -7,8 +7,8 @@ import io.trijet.http.HttpConnections.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// Writes HTTP responses to one connection, each in the form that its caller understands. The writes of a response
-/// share one allowance of time for its caller to read. Owned by the connection's thread.
+/// Writes HTTP responses to one connection, each in the form that its caller understands. All writes of a response
+/// share one timeout. Owned by the connection's thread.
 final class AnswerWriter implements DataWriter {
     private static final String END_OF_LINE = "\r\n";
     private static final String END_OF_HEADERS = "\r\n\r\n";
@@ -18,7 +18,7 @@ final class AnswerWriter implements DataWriter {
     private final PeerWait wait;
     private final Limits limits;
     private AnswerForm form = AnswerForm.WHOLE;
-    /// For the other forms: the headers are written, so the body follows.
+    /// Whether the current response's headers have been written. Not used for the form `WHOLE`.
     private boolean areHeadersWritten;
     private boolean isChunked;
     private boolean hasWritten;
@@ -31,7 +31,7 @@ final class AnswerWriter implements DataWriter {
         this.limits = limits;
     }
 
-    /// Begins the next answer.
+    /// Starts the next response.
     void begin(AnswerForm form) {
         this.form = form;
         writtenBytes = 0;
@@ -39,7 +39,7 @@ final class AnswerWriter implements DataWriter {
         areHeadersWritten = false;
     }
 
-    /// True if something was written since the last call.
+    /// Returns whether anything was written since the last call, and resets the flag.
     boolean hasWritten() {
         boolean answer = hasWritten;
         hasWritten = false;
@@ -81,7 +81,7 @@ final class AnswerWriter implements DataWriter {
         }
     }
 
-    /// The library writes the headers of an answer in one piece.
+    /// Drops everything after the headers. Relies on Helidon writing a response's headers in one buffer.
     private BufferData withoutBody(BufferData buffer) {
         if (areHeadersWritten) return BufferData.empty();
         areHeadersWritten = true;
@@ -89,7 +89,8 @@ final class AnswerWriter implements DataWriter {
         return bytes(text.substring(0, headersEnd(text)));
     }
 
-    /// The library writes each chunk in one piece, too.
+    /// Removes the chunked transfer encoding. Relies on Helidon never splitting the headers or a chunk across
+    /// buffers.
     private BufferData withoutChunks(BufferData buffer) {
         if (areHeadersWritten && !isChunked) return buffer;
         var text = text(buffer);

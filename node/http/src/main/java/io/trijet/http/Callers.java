@@ -22,8 +22,8 @@ public record Callers(boolean isInContainer) {
                 || isContainer(systemd()));
     }
 
-    /// In LXC, LXD, Incus and Proxmox only the first process has `container` in its environment. If that is systemd, it
-    /// writes down what it says.
+    /// Returns the container type that systemd recorded, or an empty string. In LXC, LXD, Incus and Proxmox, only
+    /// the first process has the `container` variable; systemd copies it to a file.
     private static String systemd() {
         try {
             return Files.readString(Path.of("/run/systemd/container"));
@@ -32,7 +32,8 @@ public record Callers(boolean isInContainer) {
         }
     }
 
-    /// The Windows subsystem for Linux says that it is one, too, but nobody else's calls come from its addresses.
+    /// Returns whether systemd reports a container. WSL is reported as one but does not count, because remote calls
+    /// never come from its own addresses.
     static boolean isContainer(String systemdSays) {
         return !systemdSays.isBlank() && !systemdSays.strip().equals("wsl");
     }
@@ -41,7 +42,8 @@ public record Callers(boolean isInContainer) {
         return Files.exists(Path.of(marker));
     }
 
-    /// Container engines set `container`, Kubernetes sets the address of its API.
+    /// Detects a container from environment variables: container engines set `container`, and Kubernetes sets the
+    /// address of its API.
     static boolean isContainer(Map<String, String> environment) {
         return environment.containsKey("container") || environment.containsKey("KUBERNETES_SERVICE_HOST");
     }
@@ -50,8 +52,8 @@ public record Callers(boolean isInContainer) {
         return isLocal(address(request.remotePeer()), address(request.localPeer()));
     }
 
-    /// `here` is the address at which the caller reached this server. A caller with the same address is on this
-    /// machine.
+    /// Returns whether the caller is on this machine, that is, its address is loopback or equals `here`, the
+    /// address at which it reached this server. Always false in a container.
     boolean isLocal(InetAddress caller, InetAddress here) {
         return !isInContainer && (caller.isLoopbackAddress() || caller.equals(here));
     }

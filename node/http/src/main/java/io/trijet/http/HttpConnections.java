@@ -33,9 +33,9 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
     private final Set<PeerWait> open = ConcurrentHashMap.newKeySet();
     private final Thread deadlines = Thread.ofVirtual().name("http-deadlines").unstarted(this::watch);
 
-    /// Limits for connections and their times. `connections`: open at once.
-    /// `idle`: until the first byte of a request. `request`: from there to its last byte.
-    /// An answer has `answer`, and a second more for each `answerBytesPerSecond`.
+    /// The connection limit and timeouts. `connections` is the maximum number of open connections. `idle` is the
+    /// time allowed until a request's first byte, and `request` the time from its first to its last byte. Writing a
+    /// response may take `answer`, plus one second for every `answerBytesPerSecond` bytes.
     public record Limits(int connections, Duration idle, Duration request, Duration answer, int answerBytesPerSecond) {
         public static Limits standard(int connections) {
             return new Limits(
@@ -59,7 +59,7 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
     /// that is closed because its peer was too slow.
     public static HttpConnections of(WebServerConfig.Builder server, Limits limits, Runnable whenClosed) {
         var connections = new HttpConnections(limits, whenClosed);
-        // Otherwise the library asks its own selector too, which waits for a first byte without a deadline.
+        // Otherwise Helidon also uses its own selector, which waits for the first byte without a deadline.
         server.protocolsDiscoverServices(false)
                 .addConnectionSelector(connections)
                 .maxTcpConnections(limits.connections())
@@ -107,8 +107,8 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
         return connection;
     }
 
-    /// If all connections are taken, closes the one that has waited longest for its peer, and for longer than
-    /// this.
+    /// At the connection limit, closes the connection that has waited longest for its peer, provided it has waited
+    /// more than `minNanos`.
     private void makeRoom(long minNanos) {
         if (open.size() < limits.connections()) return;
         long now = System.nanoTime();
@@ -128,8 +128,8 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
                 Thread.sleep(INTERVAL);
                 long now = System.nanoTime();
                 open.stream().filter(wait -> wait.isOverdue(now)).forEach(this::close);
-                // Some may have begun to wait when all were taken already: the newest, or one that was just
-                // answered.
+                // The newest connection, or one that has just sent a response, may have started to wait only after
+                // the limit was reached.
                 makeRoom(INTERVAL.toNanos());
             }
         } catch (InterruptedException e) {

@@ -22,12 +22,12 @@ public record PageFiles(String bundle, String keptBy) {
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript; charset=utf-8", "css", "text/css; charset=utf-8", "svg", "image/svg+xml");
 
-    /// Answers with the page, which is never kept.
+    /// Responds with the HTML page, which is never cached.
     public void page(ServerResponse response, String name) {
         send(response, "no-store", "text/html; charset=utf-8", file(name).orElseThrow());
     }
 
-    /// Answers with a file that the page names. False if there is none: then nothing is answered.
+    /// Responds with a script, style sheet or image. Returns false without responding if there is no such file.
     public boolean asset(ServerResponse response, String name) {
         var matched = ASSET.matcher(name);
         var content = matched.matches() ? file("assets/" + name) : Optional.<byte[]>empty();
@@ -37,7 +37,7 @@ public record PageFiles(String bundle, String keptBy) {
         return true;
     }
 
-    /// Answers with something that is no file, under the same policy.
+    /// Responds with the given content, under the page's content security policy.
     public static void send(ServerResponse response, String caching, String type, byte[] content) {
         response.header(HeaderNames.CACHE_CONTROL, caching)
                 .header(HeaderNames.CONTENT_TYPE, type)

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The connection's thread begins and ends a wait. Any other thread may abort it: that interrupts the connection's
 /// thread, which closes the socket.
 final class PeerWait {
-    /// Null while it does not wait.
+    /// The waiting thread; null while the connection is not waiting.
     private @Nullable Thread thread;
 
     private long sinceNanos;
@@ -25,7 +25,7 @@ final class PeerWait {
         thread = null;
     }
 
-    /// Negative while it does not wait.
+    /// Returns how long the current wait has lasted, or -1 if the connection is not waiting.
     synchronized long waitedNanos(long nowNanos) {
         return thread == null ? -1 : Math.max(0, nowNanos - sinceNanos);
     }
@@ -34,7 +34,7 @@ final class PeerWait {
         return thread != null && nowNanos - untilNanos > 0;
     }
 
-    /// False, and without effect, if it does not wait any more.
+    /// Aborts the wait by interrupting the thread. Returns false and does nothing if the wait has already ended.
     synchronized boolean giveUp() {
         if (thread == null) return false;
         thread.interrupt();

@@ -9,17 +9,18 @@ import java.util.Locale;
 /// It comes from the configuration and never from `X-Forwarded-Host` or `X-Forwarded-Proto`, which any caller can
 /// send. Only scheme, host and port count.
 public record PublicUrl(URI uri) {
-    /// In lower case, without the port.
+    /// Returns the host name in lower case, without the port.
     String hostName() {
         return uri.getHost().toLowerCase(Locale.ROOT);
     }
 
-    /// As browsers write it in the header `Origin`: in lower case, and without the scheme's default port.
+    /// Returns the origin as browsers send it in `Origin`: in lower case, and without the scheme's default port.
     String origin() {
         return (isHttps() ? "https://" : "http://") + hostName() + (port() == defaultPort() ? "" : ":" + port());
     }
 
-    /// True if the header `Host` names this URL. Some proxies leave out the port, as nginx does with `$host`.
+    /// Returns whether the request's `Host` header matches this URL. Some proxies omit the port, as nginx does with
+    /// `$host`.
     boolean isHostOf(RequestSource source) {
         return source.host().equals(hostName()) || source.host().equals(hostName() + ":" + port());
     }

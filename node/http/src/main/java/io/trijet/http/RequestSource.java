@@ -23,7 +23,7 @@ public record RequestSource(
     private static final HeaderName ORIGIN = HeaderNames.create("Origin");
     private static final HeaderName SITE = HeaderNames.create("Sec-Fetch-Site");
     private static final HeaderName MODE = HeaderNames.create("Sec-Fetch-Mode");
-    /// How the names of all browsers begin, and those of hardly any other program.
+    /// The prefix of every browser's `User-Agent`, which few other programs use.
     private static final String BROWSER = "Mozilla/";
 
     private static final HeaderName DESTINATION = HeaderNames.create("Sec-Fetch-Dest");
@@ -33,7 +33,7 @@ public record RequestSource(
         origin = origin.toLowerCase(Locale.ROOT);
     }
 
-    /// Not from a browser that hides its page, and not through a proxy.
+    /// Creates a source that is not proxied, and is not a browser with an unknown originating page.
     public RequestSource(String host, String origin, String fetchSite, boolean isNavigation) {
         this(host, origin, fetchSite, isNavigation, false, false);
     }
@@ -64,20 +64,20 @@ public record RequestSource(
         return request.headers().first(name).orElse("");
     }
 
-    /// The host without its port.
+    /// Returns the host without its port.
     public String hostName() {
         int colon = host.lastIndexOf(':');
         boolean hasPort = colon > host.lastIndexOf(']');
         return hasPort ? host.substring(0, colon) : host;
     }
 
-    /// True if a browser sent the request on behalf of another site. An origin is a scheme, a host and a port
-    /// (RFC 6454). The scheme may be https if a proxy stands in front of this server.
+    /// Returns whether a browser sent the request on behalf of another site. An origin is a scheme, a host and a
+    /// port (RFC 6454). The scheme may be https if this server is behind a proxy.
     public boolean isCrossSite() {
         return isForeignTo("http://" + host) && isForeignTo("https://" + host);
     }
 
-    /// True if a browser sent the request on behalf of a page with another origin than this one.
+    /// Returns whether a browser sent the request on behalf of a page whose origin is not `ownOrigin`.
     boolean isForeignTo(String ownOrigin) {
         boolean isOwnOrigin = origin.isEmpty() || origin.equals(ownOrigin);
         return !isOwnOrigin || !OWN_SITE.contains(fetchSite);

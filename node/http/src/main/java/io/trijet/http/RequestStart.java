@@ -9,41 +9,43 @@ import java.util.regex.Pattern;
 
 /// The beginning of a received request, one character per byte. Pure.
 ///
-/// The library parses only HTTP/1.1, and waits for the end of a line whatever it receives. Load balancers and older
-/// proxies send HTTP/1.0, which an HTTP/1.1 server must accept (RFC 9110 2.5), so such requests are rewritten.
+/// Helidon parses only HTTP/1.1, and waits for the end of a line whatever it receives. Load balancers and older proxies
+/// send HTTP/1.0, which an HTTP/1.1 server must accept (RFC 9110 2.5), so such requests are rewritten.
 record RequestStart(String text) {
     static final RequestStart NOTHING = new RequestStart("");
 
-    /// As much as the library takes of a request's headers.
+    /// The maximum size of request headers that Helidon accepts.
     private static final int MAX_BYTES = 16 << 10;
-    /// A method and a space, or the beginning of that.
+    /// Matches text that starts with an HTTP method and a space, or is a prefix of a method.
     private static final Pattern POSSIBLE =
             Pattern.compile("(?s)[A-Za-z0-9!#$%&'*+.^_`|~-]{0,32}|" + "[A-Za-z0-9!#$%&'*+.^_`|~-]{1,32}[ \r\n].*");
     private static final Pattern EMPTY_LINES = Pattern.compile("^[\r\n]+");
 
     private static final String OLD = " HTTP/1.0";
     private static final String END_OF_HEADERS = "\r\n\r\n";
-    /// What is said of the connection, and what HTTP/1.0 does not know: such a caller does not wait for `100 Continue`.
+    /// The headers that are removed from an HTTP/1.0 request: the connection options, and `Expect`, because such a
+    /// client does not wait for `100 Continue`.
     private static final Set<String> DROPPED = Set.of("connection", "keep-alive", "expect");
 
-    /// With these bytes after it. Some clients send empty lines after a request's body (RFC 9112 2.2).
+    /// Returns a copy with the bytes appended. Drops leading empty lines, which some clients send after the
+    /// previous request's body (RFC 9112 2.2).
     RequestStart with(byte[] more) {
         var all = text + new String(more, StandardCharsets.ISO_8859_1);
         return new RequestStart(EMPTY_LINES.matcher(all).replaceFirst(""));
     }
 
-    /// False if no request begins like this: it is another protocol, or nonsense.
+    /// Returns whether the text can be the start of an HTTP request, rather than another protocol or garbage.
     boolean isPossible() {
         return POSSIBLE.matcher(text).matches();
     }
 
-    /// True if more has to come before the library can have it.
+    /// Returns whether more bytes are needed before the request can be passed to Helidon.
     boolean isPartial() {
         if (text.length() >= MAX_BYTES) return false;
         return text.indexOf('\n') < 0 || (isOld() && !text.contains(END_OF_HEADERS));
     }
 
-    /// True for HTTP/1.0.
+    /// Returns whether the request uses HTTP/1.0.
     boolean isOld() {
         return text.lines().findFirst().filter(line -> line.endsWith(OLD)).isPresent();
     }
@@ -52,8 +54,8 @@ record RequestStart(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /// The same request in HTTP/1.1. `host` is for those that name none. It gets the header `Via`, as from any gateway
-    /// (RFC 9110 7.6.3), and so counts as proxied: HTTP/1.0 is the only sign of a plain `proxy_pass` of nginx.
+    /// Rewrites the request as HTTP/1.1, using `host` if it has no `Host` header. Adds `Via`, as any gateway does
+    /// (RFC 9110 7.6.3), so the request counts as proxied: HTTP/1.0 is the only sign of a plain nginx `proxy_pass`.
     RequestStart modernised(String host) {
         int end = text.indexOf(END_OF_HEADERS);
         if (end < 0) return this;

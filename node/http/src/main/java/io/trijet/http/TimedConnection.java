@@ -6,7 +6,7 @@ import io.helidon.common.task.InterruptableTask;
 import io.helidon.webserver.spi.ServerConnection;
 import java.time.Duration;
 
-/// The library's connection, with a callback for when it closes.
+/// A Helidon connection with a callback that runs when it closes.
 record TimedConnection(ServerConnection http1, Runnable whenEnded)
         implements ServerConnection, InterruptableTask<Void> {
     @Override

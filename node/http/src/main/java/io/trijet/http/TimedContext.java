@@ -26,20 +26,20 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The library's view of a connection, with a deadline for each read and write. It closes when the caller has asked for
-/// that, or sends something that is not a request. Owned by the connection's thread.
+/// Helidon's view of a connection, with a deadline for each read and write. The connection is closed if the caller
+/// requests it, or sends something that is not a request. Owned by the connection's thread.
 final class TimedContext implements ConnectionContext {
     private final ConnectionContext context;
     private final PeerWait wait;
     private final Limits limits;
     private final DataReader reader = DataReader.create(this::read);
     private final AnswerWriter writer;
-    /// When the request that is being read must be whole; empty until its first byte.
+    /// The deadline for receiving the rest of the current request; empty until its first byte arrives.
     private OptionalLong wholeUntilNanos = OptionalLong.empty();
     private BooleanSupplier awaitsRequest = () -> false;
-    /// The caller speaks HTTP/1.0.
+    /// Whether the caller uses HTTP/1.0.
     private boolean isOld;
-    /// No request follows the one that is being served.
+    /// Whether the current request is the last one on this connection.
     private boolean isLast;
 
     TimedContext(ConnectionContext context, PeerWait wait, Limits limits) {
@@ -49,7 +49,7 @@ final class TimedContext implements ConnectionContext {
         this.writer = new AnswerWriter(context.dataWriter(), wait, limits);
     }
 
-    /// `awaitsRequest` returns whether the library is waiting for the first line of a request.
+    /// Sets the function that reports whether Helidon is waiting for the first line of a request.
     void servedBy(BooleanSupplier awaitsRequest) {
         this.awaitsRequest = awaitsRequest;
     }
@@ -68,9 +68,9 @@ final class TimedContext implements ConnectionContext {
                 .anyMatch(option -> option.strip().equalsIgnoreCase("close"));
     }
 
-    /// Null at the end of the stream, as the library expects it.
+    /// Reads the next bytes. Returns null at the end of the stream, as Helidon expects.
     private byte @Nullable [] read() {
-        // What is left of a last request is a body that its route did not read.
+        // Any bytes left after the last request are a body that its route did not read.
         if (isLast && awaitsRequest.getAsBoolean()) return null;
         if (!awaitsRequest.getAsBoolean() || reader.available() > 0) return receive();
         var start = RequestStart.NOTHING;
@@ -84,7 +84,7 @@ final class TimedContext implements ConnectionContext {
         return (isOld ? start.modernised(localHost()) : start).bytes();
     }
 
-    /// As an URL has it.
+    /// Returns the connection's local address as `host:port` in URL syntax.
     private String localHost() {
         var here = (InetSocketAddress) context.localPeer().address();
         var ip = here.getAddress().getHostAddress();
@@ -94,7 +94,7 @@ final class TimedContext implements ConnectionContext {
     }
 
     private byte @Nullable [] receive() {
-        // The last answer is written, so these bytes belong to another request. It may have begun to arrive
+        // Once a response is written, further bytes belong to the next request, which may be partly buffered
         // already.
         if (writer.hasWritten()) wholeUntilNanos = OptionalLong.empty();
         if (wholeUntilNanos.isEmpty() && reader.available() > 0) wholeUntilNanos = deadline();

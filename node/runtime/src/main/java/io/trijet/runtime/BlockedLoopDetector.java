@@ -32,17 +32,17 @@ public final class BlockedLoopDetector implements AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().name("blocked-loops").daemon(true).unstarted(this::run);
 
-    /// Callbacks for a loop that is blocked, and for all running again.
-    /// On the detector's thread, which must not wait for a loop or a disk.
+    /// The callbacks for when a loop becomes blocked, and when all loops run again. They run on the detector's
+    /// thread, and must not wait for a loop or a disk.
     public record Reaction(Runnable blocked, Runnable running) {}
 
-    /// One event loop. Its thread answers; the detector's thread judges.
+    /// A monitored event loop. The loop's thread runs the probe tasks, and the detector's thread updates the state.
     private static final class Watched {
         private final SingleThreadEventLoop loop;
         private volatile BlockedLoopRule.State state = BlockedLoopRule.State.AT_START;
         private volatile boolean isAsked;
         private volatile long ranNanos;
-        /// Null until the loop has run once.
+        /// The loop's kernel thread; null until the loop has run its first probe.
         private volatile @Nullable KernelThread thread;
 
         private Watched(SingleThreadEventLoop loop, long nowNanos) {
@@ -74,7 +74,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
                 .toList();
     }
 
-    /// A loop is blocked after standing still for `blocked`, and counts as running again after it has run for
+    /// Starts a detector. A loop counts as blocked after stalling for `blocked`, and as recovered after running for
     /// `running`.
     public static BlockedLoopDetector start(
             EventLoops loops, Clock clock, Duration blocked, Duration running, Reaction reaction) {
@@ -83,13 +83,13 @@ public final class BlockedLoopDetector implements AutoCloseable {
         return detector;
     }
 
-    /// How long the longest-blocked loop has not run. Any thread.
+    /// Returns the longest time for which any loop has not run a probe. Thread-safe.
     public long silentNanos() {
         long now = clock.nanos();
         return loops.stream().mapToLong(one -> now - one.ranNanos).max().orElse(0);
     }
 
-    /// Waits until every loop has run a task; false if one has not within that time. Not on a loop.
+    /// Waits until every loop has run a task, and returns false on timeout. Must not be called on an event loop.
     public boolean areAllRunning(Duration patience) {
         var ran = new CountDownLatch(loops.size());
         try {
@@ -103,8 +103,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
         }
     }
 
-    /// True if a loop has just been standing still in a system call that not even SIGKILL interrupts. Any
-    /// thread.
+    /// Returns whether a loop is stalled in a system call that not even SIGKILL interrupts. Thread-safe.
     public boolean isInKernel() {
         long now = clock.nanos();
         return loops.stream()
@@ -148,7 +147,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
         else reaction.running().run();
         long silentMillis = silentNanos() / 1_000_000;
         boolean isInKernel = isInKernel();
-        // On another thread, because the log file may lie on the disk that hangs.
+        // Log on another thread, because the log file may be on the hung disk.
         Thread.ofVirtual().start(() -> log(isBlocked, silentMillis, isInKernel));
     }
 
@@ -161,7 +160,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
         else LOG.info("event loops are running again, accepting clients");
     }
 
-    /// Why the node cannot answer at present, for people; empty while its loops run. Any thread.
+    /// Describes why the node cannot respond at present; empty while its loops are running. Thread-safe.
     public Optional<String> trouble() {
         long silentMillis = silentNanos() / 1_000_000;
         if (silentMillis <= INTERVAL.toMillis() * 5) return Optional.empty();
@@ -171,7 +170,8 @@ public final class BlockedLoopDetector implements AutoCloseable {
                         : "the machine is overloaded, or the process is hung"));
     }
 
-    /// The same, unless the loops are merely busy: their clients would be served no better elsewhere. Any thread.
+    /// Describes why the node is hung. Unlike `trouble`, returns empty if the loops are merely busy, because their
+    /// clients would be served no better elsewhere. Thread-safe.
     public Optional<String> hang() {
         long now = clock.nanos();
         return trouble()

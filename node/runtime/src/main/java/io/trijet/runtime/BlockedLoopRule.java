@@ -14,11 +14,11 @@ final class BlockedLoopRule {
 
     private BlockedLoopRule() {}
 
-    /// One observation, `awakeNanos` after the previous one: whether the loop has run since then, and whether
-    /// its thread is ready to run without a processor.
+    /// One observation, `awakeNanos` after the previous one: whether the loop has run a probe since then, and
+    /// whether its thread is running or waiting for a processor.
     record Look(boolean hasRun, boolean isRunnable, long awakeNanos) {}
 
-    /// Times that a loop must stand still to count as blocked, and run to count as running again.
+    /// How long a loop must stall to count as blocked, and how long it must run to count as recovered.
     public record Thresholds(Duration blocked, Duration running) {
         public Thresholds {
             if (!blocked.isPositive() || !running.isPositive())
@@ -26,13 +26,13 @@ final class BlockedLoopRule {
         }
     }
 
-    /// State of a loop. `contraryNanos`: for how long the observations have contradicted it.
+    /// The state of a loop. `contraryNanos` is how long the observations have contradicted `isBlocked`.
     record State(boolean isBlocked, long contraryNanos) {
         static final State AT_START = new State(false, 0);
     }
 
-    /// Whether a load balancer should give up a loop that has run no task for `silentNanos`. One that spins is never
-    /// blocked, so silence alone counts in the end.
+    /// Returns whether a loop that has run no task for `silentNanos` should be reported as hung to a load balancer.
+    /// A spinning loop never counts as blocked, so a long enough silence is sufficient by itself.
     static boolean isHung(State state, long silentNanos) {
         return state.isBlocked || state.contraryNanos >= HUNG_WAITING_NANOS || silentNanos >= HUNG_SILENT_NANOS;
     }

@@ -13,18 +13,19 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// Receivers of the members' messages: one for each channel, called on its own lane.
-/// Any thread adds; the network's event loop delivers.
+/// The receivers of member messages: one per channel, each called on its own lane. Any thread may add a receiver; the
+/// network's event loop delivers the messages.
 final class ChannelReceivers {
     private final Map<String, Registered> receivers = new ConcurrentSkipListMap<>();
     private final Meter meter;
     private final long maxWaitingBytes;
     private final MemberMemory memory;
 
-    /// `waitingBytes`: of the copies on their way to a lane on another loop.
+    /// A receiver and its lane. `waitingBytes` is the size of the copied messages queued for a lane on another
+    /// loop.
     private record Registered(Lane lane, Receiver receiver, AtomicLong waitingBytes) {}
 
-    /// Messages for a lane are dropped while more than `maxWaitingBytes` wait for it.
+    /// Creates a registry that drops messages for a lane while more than `maxWaitingBytes` are queued for it.
     ChannelReceivers(Meter meter, long maxWaitingBytes, MemberMemory memory) {
         this.memory = memory;
         this.maxWaitingBytes = maxWaitingBytes;
@@ -35,12 +36,13 @@ final class ChannelReceivers {
         receivers.put(channel, new Registered(lane, receiver, new AtomicLong()));
     }
 
-    /// All of them.
+    /// Passes an event to every receiver, on the receiver's own lane.
     void report(Consumer<Receiver> what) {
         for (var each : receivers.values()) EventLoops.deliver(each.lane(), () -> what.accept(each.receiver()));
     }
 
-    /// `message` is only valid during the call, so another lane gets a copy.
+    /// Delivers a message to its channel's receiver. `message` is valid only during the call, so a lane on another
+    /// loop gets a copy.
     void deliver(NodeId peer, Received message) {
         var to = receivers.get(message.channel());
         if (to == null) {
@@ -65,7 +67,7 @@ final class ChannelReceivers {
         });
     }
 
-    /// Both parts as one message.
+    /// Concatenates `head` and `body` into a new heap segment.
     static MemorySegment copyOf(MemorySegment head, MemorySegment body) {
         var copy = MemorySegment.ofArray(new byte[Math.toIntExact(head.byteSize() + body.byteSize())]);
         MemorySegment.copy(head, 0, copy, 0, head.byteSize());

@@ -14,7 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// The secret that all members of a cluster share, for authentication between members. It never leaves the
 /// process and is never printed.
 public final class ClusterSecret {
-    /// A shorter one can be guessed from one recorded handshake.
+    /// The minimum length of a secret. A shorter one could be guessed from one recorded handshake.
     static final int SHORTEST_BYTES = 16;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -25,13 +25,13 @@ public final class ClusterSecret {
         key = new SecretKeySpec(bytes, ALGORITHM);
     }
 
-    /// Used if members only talk over loopback and no secret is configured: it proves nothing, but the
-    /// protocol stays the same.
+    /// Returns the fixed secret for members that communicate only over loopback and have none configured. It
+    /// authenticates nothing, but keeps the protocol the same.
     static ClusterSecret none() {
         return new ClusterSecret("no secret: loopback only".getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Reads a file that only its owner may read. All its bytes count, except for white space at the end.
+    /// Reads the secret from a file that only its owner may read. Only trailing white space is ignored.
     public static ClusterSecret read(Path file) throws IOException {
         if (!Files.exists(file))
             throw new IOException("secret file " + file + " does not exist: create it once with 'openssl rand -hex 32',"
@@ -45,7 +45,8 @@ public final class ClusterSecret {
         return new ClusterSecret(bytes);
     }
 
-    /// True if the file held a variable or template expression. A cluster that already uses it keeps running.
+    /// Returns whether the file held an unexpanded variable or template expression. A cluster that already uses
+    /// such a secret keeps running.
     public boolean isPlaceholder() {
         return SecretPlaceholders.isPlaceholder(new String(key.getEncoded(), StandardCharsets.ISO_8859_1));
     }
@@ -55,8 +56,7 @@ public final class ClusterSecret {
         return proof("key for " + purpose);
     }
 
-    /// A keyed hash (HMAC) over a label, which separates proofs for different purposes, and the parts, in
-    /// order.
+    /// Computes an HMAC over the label followed by the parts. The label separates proofs for different purposes.
     byte[] proof(String label, byte[]... parts) {
         try {
             var mac = Mac.getInstance(ALGORITHM);
@@ -69,7 +69,7 @@ public final class ClusterSecret {
         }
     }
 
-    /// Compares in constant time.
+    /// Compares two proofs in constant time.
     static boolean same(byte[] proof, byte[] expected) {
         return MessageDigest.isEqual(proof, expected);
     }

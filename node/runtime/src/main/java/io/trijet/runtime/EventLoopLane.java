@@ -30,7 +30,7 @@ public final class EventLoopLane implements Lane {
     private final Consumer<Throwable> whenFailed;
     private final FailedRequests failedRequests;
     private final AtomicInteger offered = new AtomicInteger();
-    /// Written by the loop; read by any thread.
+    /// Whether a task has thrown, which stops the lane. Written by the loop's thread; read by any thread.
     private volatile boolean failed;
 
     EventLoopLane(
@@ -50,10 +50,10 @@ public final class EventLoopLane implements Lane {
         this.whenFailed = whenFailed;
     }
 
-    /// An event loop, the object for the end of its passes, and the way to give it a task.
+    /// An event loop, its end-of-pass scheduler, and the executor that submits tasks to it.
     record LoopAndPassEnd(SingleThreadEventLoop loop, EventLoopPass passEnd, Executor inbox) {}
 
-    /// The loop on which connections reach this lane without a change of threads.
+    /// Returns this lane's event loop. Connections on that loop reach the lane without switching threads.
     public EventLoop loop() {
         return loop;
     }
@@ -113,7 +113,7 @@ public final class EventLoopLane implements Lane {
             task.run();
         } catch (Throwable e) {
             failed = true;
-            // When the node stops, its loops end one after the other.
+            // This is expected during shutdown, when the loops terminate one after another.
             if (e instanceof RejectedExecutionException && loop.isShuttingDown()) return;
             LOG.error("lane failed, its state is no longer trusted lane={}", name, e);
             whenFailed.accept(e);

@@ -40,7 +40,7 @@ final class EventLoopPass {
         arm();
     }
 
-    /// Runs `rest` in a later pass, after everything that is ready there.
+    /// Runs `rest` in a later pass, after the I/O and tasks that are ready in that pass.
     void yieldThen(Runnable rest) {
         assert loop.inEventLoop() : "yielded from outside the loop";
         yielded.add(rest);
@@ -71,10 +71,10 @@ final class EventLoopPass {
     }
 
     private void beginPass() {
-        // The loop has ended and empties its queue: there is no next pass.
+        // The loop has shut down and is draining its queue, so there is no next pass.
         if (loop.isShutdown()) return;
         arm();
-        // After input that arrived meanwhile and due timers, which are queued by now.
+        // Yielded tasks run after newly arrived input and due timers, which are queued by now.
         if (!yielded.isEmpty()) loop.execute(yielded::takeTurn);
     }
 

@@ -61,13 +61,14 @@ public final class EventLoops implements AutoCloseable {
         }
     }
 
-    /// The lane for a name; the same name always gives the same lane. New lanes are assigned to the loops in turn,
-    /// beginning with the second.
+    /// Returns the lane with the given name, creating it if necessary. New lanes are assigned to the loops
+    /// round-robin, starting with the second loop.
     public EventLoopLane lane(String name) {
         return lane(name, () -> List.copyOf(all()).get(++spreadLanes % passEnds.size()));
     }
 
-    /// Like `lane`, but a new lane is assigned to the first loop.
+    /// Returns the lane with the given name, creating it if necessary on the first loop, which runs the member
+    /// network.
     public EventLoopLane laneBesideNetwork(String name) {
         return lane(name, this::first);
     }
@@ -102,7 +103,7 @@ public final class EventLoops implements AutoCloseable {
         return passEnd;
     }
 
-    /// The writer for `channel`, which is registered with one of these loops.
+    /// Creates a writer for `channel`, which must be registered with one of these loops.
     public SocketWriter outbox(Channel channel) {
         var loop = (SingleThreadEventLoop) channel.eventLoop();
         return new SocketWriter(channel, passEndOf(loop), inboxOf(loop));
@@ -112,12 +113,12 @@ public final class EventLoops implements AutoCloseable {
         return passEnds.keySet();
     }
 
-    /// The loop for everything that is not distributed.
+    /// Returns the first loop, which runs all work that is not spread over the loops.
     SingleThreadEventLoop first() {
         return passEnds.keySet().iterator().next();
     }
 
-    /// Where the lanes, and all other entrances of the node, report an exception that failed one request.
+    /// Returns the object to which lanes and listeners report an exception that failed a single request.
     public FailedRequests failedRequests() {
         return failedRequests;
     }
@@ -138,7 +139,7 @@ public final class EventLoops implements AutoCloseable {
         return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    /// `epoll` or `nio`, for the start-up line.
+    /// Returns `epoll` or `nio`, for the startup log line.
     public String transport() {
         return epoll ? "epoll" : "nio";
     }

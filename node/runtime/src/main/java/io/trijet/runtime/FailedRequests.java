@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Counts and logs the exceptions that failed a request. A client can repeat such a request at will, so at most one
-/// stack trace is written in ten seconds. Any thread.
+/// stack trace is written in ten seconds. Thread-safe.
 public final class FailedRequests {
     private static final Logger LOG = LoggerFactory.getLogger(FailedRequests.class);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -26,7 +26,7 @@ public final class FailedRequests {
         silentUntilNanos = new AtomicLong(clock.nanos());
     }
 
-    /// Commands that serve no clients have no meter.
+    /// Starts counting failures in the given meter. Commands that serve no clients have none.
     public void countIn(Meter counting) {
         counting.add(ServerMetric.REQUESTS_FAILED, 0);
         meter = Optional.of(counting);

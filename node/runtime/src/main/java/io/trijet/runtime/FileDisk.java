@@ -39,11 +39,11 @@ public final class FileDisk implements Disk, AutoCloseable {
     private final FsyncThread flusher;
     private final FsyncThread.Syncable names = this::fsyncNames;
 
-    /// Kept open until `close`: POSIX drops a process's lock as soon as it closes *any* descriptor of the
-    /// file, so no other code here closes one.
+    /// The lock files, which stay open until `close`. POSIX drops a process's lock as soon as it closes *any*
+    /// descriptor of the file, so no other code here closes one.
     private final List<FileChannel> lockFiles = new ArrayList<>();
 
-    /// How files that exist are opened.
+    /// The options with which existing files are opened.
     private final Set<StandardOpenOption> access;
 
     private FileDisk(Path directory, Set<StandardOpenOption> access) throws IOException {
@@ -65,12 +65,12 @@ public final class FileDisk implements Disk, AutoCloseable {
         return new FileDisk(absolute, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
-    /// A directory that exists and is only looked at: its medium, or its owner, may forbid more.
+    /// Opens an existing directory read-only, because its medium or its permissions may forbid writing.
     public static FileDisk readOnly(Path directory) throws IOException {
         return new FileDisk(directory.toAbsolutePath().normalize(), Set.of(StandardOpenOption.READ));
     }
 
-    /// The directory's path, for messages.
+    /// Returns the directory's path, for use in messages.
     public Path path() {
         return directory;
     }
@@ -171,7 +171,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         boolean isReadOnly = !access.contains(StandardOpenOption.WRITE);
         if (isReadOnly) return readOnly(file(name));
         var below = at(file(name));
-        // Earlier versions left it open to all users.
+        // Earlier versions left the subdirectory accessible to all users.
         NewFiles.close(below.directory);
         return below;
     }
@@ -203,7 +203,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         return true;
     }
 
-    /// Releases its locks, for a process that continues without the directory.
+    /// Releases the file locks, for a process that continues without the directory.
     @Override
     public void close() throws IOException {
         for (var file : lockFiles) file.close();
@@ -213,7 +213,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {
-            return false; // This very process holds it already.
+            return false; // This process already holds the lock.
         }
     }
 }

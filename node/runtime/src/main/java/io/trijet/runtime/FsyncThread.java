@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Fsyncs run in request order. Consecutive requests for the same file are served by one system call, which covers them
 /// all because it begins after them. The thread starts with the first request and is never interrupted.
 final class FsyncThread {
-    /// A file, or the names in a directory.
+    /// The target of an fsync: a file, or the entries of a directory.
     interface Syncable {
-        /// Returns when everything before the call survives a power cut.
+        /// Blocks until all writes that preceded the call are durable.
         void fsync() throws IOException;
     }
 

@@ -24,16 +24,16 @@ import java.util.Optional;
 final class Handshake {
     static final int NONCE_BYTES = 32;
     static final int PROOF_BYTES = 32;
-    /// The oldest and the newest protocol version of this build.
+    /// The only protocol version that this build supports.
     static final int VERSION = 1;
-    /// Sent instead by a non-member that requests to join. Earlier builds reject it.
+    /// The value that a non-member sends in place of `VERSION` when it requests to join. Earlier builds reject it.
     static final int VISIT = 2;
 
     private static final int MAGIC = 0x54724a74; // TrJt
 
     private Handshake() {}
 
-    /// First message: who wants to talk to whom, in which cluster.
+    /// The first message of a handshake, which names the cluster, the sender and the intended recipient.
     @SuppressWarnings("ArrayRecordComponent") // Never compared, and nobody else holds the nonce.
     record Hello(int version, String clusterId, NodeId from, NodeId to, byte[] nonce) {
         byte[] encoded() {
@@ -48,7 +48,7 @@ final class Handshake {
             return buffer.put(nonce).array();
         }
 
-        /// Empty if the bytes are no valid hello.
+        /// Decodes a hello; empty if it is malformed.
         static Optional<Hello> decode(byte[] bytes) {
             var buffer = ByteBuffer.wrap(bytes);
             try {
@@ -83,8 +83,8 @@ final class Handshake {
         return secret.proof("trijet member accept", hello, challenge);
     }
 
-    /// First value of the checksums of one direction, so that bytes of another connection or direction are not
-    /// accepted.
+    /// Derives the checksum seed for one direction, so that frames from another connection or direction are
+    /// rejected.
     static long checksumSeed(ClusterSecret secret, boolean fromDialler, byte[] hello, byte[] challenge) {
         var label = fromDialler ? "trijet checksum dialler" : "trijet checksum acceptor";
         return ByteBuffer.wrap(secret.proof(label, hello, challenge)).getLong();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// State machine for one side of a handshake: takes messages and returns the next step. Pure; the nonces are
 /// passed in.
 abstract sealed class HandshakeSide {
-    /// Next step after a message.
+    /// The action to take after receiving a handshake message.
     @SuppressWarnings("ArrayRecordComponent") // Bytes for the wire, never compared.
     sealed interface Step {
         record Answer(byte[] bytes) implements Step {}
@@ -20,7 +20,7 @@ abstract sealed class HandshakeSide {
         /// The peer has proven its identity. `last` must still be sent, if present.
         record Established(NodeId peer, Optional<byte[]> last, long sendSeed, long receiveSeed) implements Step {}
 
-        /// Close the connection without an answer.
+        /// The handshake failed, and the connection must be closed without a response.
         record Rejected(String why) implements Step {}
     }
 
@@ -28,8 +28,8 @@ abstract sealed class HandshakeSide {
     final byte[] nonce;
     private final Supplier<byte[]> binding;
 
-    /// `binding` is asked after the peer's first message: bytes that only the ends of this connection know, or none
-    /// in plain text. They are part of both proofs.
+    /// Creates one side. `binding` is called after the peer's first message and returns the TLS channel binding:
+    /// bytes that only the two ends of the connection know, or none without TLS. Both proofs include these bytes.
     private HandshakeSide(ClusterSecret secret, byte[] nonce, Supplier<byte[]> binding) {
         this.secret = secret;
         this.nonce = nonce;
@@ -45,13 +45,13 @@ abstract sealed class HandshakeSide {
 
     abstract Step step(byte[] message);
 
-    /// Whether the dialler is no member, and only asks to become one.
+    /// Returns whether the dialler is a non-member that requests to join.
     abstract boolean isVisit();
 
     /// The side that opened the connection.
     static final class Dialler extends HandshakeSide {
         private final Hello hello;
-        /// Null until the acceptor has sent it.
+        /// The acceptor's challenge, followed by the channel binding; null until the challenge is received.
         private byte @Nullable [] challenge;
 
         Dialler(
@@ -64,7 +64,7 @@ abstract sealed class HandshakeSide {
             this(secret, nonce, binding, new Hello(Handshake.VERSION, clusterId, self, peer, nonce));
         }
 
-        /// `hello` has the same nonce.
+        /// Creates a dialler that sends `hello`, which must contain `nonce`.
         Dialler(ClusterSecret secret, byte[] nonce, Supplier<byte[]> binding, Hello hello) {
             super(secret, nonce, binding);
             this.hello = hello;
@@ -103,10 +103,10 @@ abstract sealed class HandshakeSide {
         private final String clusterId;
         private final NodeId self;
         private final Predicate<NodeId> mayDial;
-        /// Null until the dialler has sent it.
+        /// The dialler's hello; null until it is received.
         private @Nullable Hello hello;
 
-        /// `mayDial` returns whether a member is expected to connect.
+        /// Creates an acceptor. `mayDial` tests whether a member is expected to connect to this node.
         Acceptor(
                 ClusterSecret secret,
                 byte[] nonce,

@@ -28,7 +28,7 @@ final class JoinConnections {
         return links.get(peer);
     }
 
-    /// To the configured members: these are to be dialled.
+    /// Creates links to the other configured members, and returns them for the caller to connect.
     Collection<MemberLink> begin() {
         addresses.members().forEach((node, address) -> {
             if (!node.equals(addresses.self())) links.putIfAbsent(node, new MemberLink(node, address, limits));
@@ -36,7 +36,7 @@ final class JoinConnections {
         return List.copyOf(links.values());
     }
 
-    /// Nobody is visited or visits any more.
+    /// Closes all join connections, outgoing and incoming.
     void end() {
         var ended = new ArrayList<>(links.values());
         links.clear();
@@ -46,7 +46,8 @@ final class JoinConnections {
         }
     }
 
-    /// A newer one replaces the older. As many nodes as may be unproven at a time may visit.
+    /// Registers an authenticated connection, replacing any older one to the same peer. The number of peers is
+    /// bounded by the limit on unauthenticated connections.
     void established(MemberConnection connection, NodeId peer) {
         boolean isRoom = links.containsKey(peer) || links.size() < limits.unproven();
         if (!isRoom) {
@@ -60,7 +61,7 @@ final class JoinConnections {
         if (old != null) old.close();
     }
 
-    /// One that was dialled here is dialled again.
+    /// Called when a connection closes. A link that this node initiated is kept, so that it reconnects.
     void closed(MemberConnection connection, NodeId peer) {
         var link = links.get(peer);
         if (link == null || link.connection != connection) return;

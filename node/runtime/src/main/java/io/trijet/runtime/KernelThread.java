@@ -11,7 +11,7 @@ import java.nio.file.Path;
 record KernelThread(Path stat) {
     private static final Path PROC = Path.of("/proc");
 
-    /// The relevant states, by the kernel's letters.
+    /// The relevant thread states in `/proc`.
     enum State {
         /// The thread runs or waits for a processor.
         RUNNABLE,
@@ -22,7 +22,7 @@ record KernelThread(Path stat) {
         UNKNOWN
     }
 
-    /// The calling thread.
+    /// Returns the kernel thread of the caller.
     static KernelThread current() {
         try {
             return new KernelThread(PROC.resolve(Files.readSymbolicLink(PROC.resolve("thread-self")))
@@ -32,7 +32,7 @@ record KernelThread(Path stat) {
         }
     }
 
-    /// Its current state. Any thread.
+    /// Reads the thread's current state. Thread-safe.
     State state() {
         try {
             return parse(new String(Files.readAllBytes(stat), StandardCharsets.ISO_8859_1));
@@ -41,7 +41,8 @@ record KernelThread(Path stat) {
         }
     }
 
-    /// The format is `123 (name) D …`. The name may contain anything, so the last bracket counts.
+    /// Parses a `stat` line of the form `123 (name) D …`. The name may contain any character, so the state is found
+    /// after the last parenthesis.
     static State parse(String line) {
         int at = line.lastIndexOf(')') + 2;
         if (at < 2 || at >= line.length()) return State.UNKNOWN;

@@ -8,20 +8,21 @@ import java.util.Map;
 public final class AccessPages {
     private AccessPages() {}
 
-    /// `mode` is the key `authentication` of the node that answered.
+    /// The users and policies. `mode` is the `authentication` setting of the responding node.
     public record UserList(String mode, List<UserRow> users, List<PolicyRow> policies) {}
 
     public record UserRow(String user, boolean superUser, boolean enabled, List<String> roles) {}
 
-    /// `subject` is a user, or a role. Without `sources` it holds from everywhere.
+    /// An access policy. `subject` is a user or a role. If `sources` is empty, it applies to all client addresses.
     public record PolicyRow(
             String subject, String resource, String decision, List<String> actions, List<String> sources) {}
 
-    /// `missing` are the nodes that did not report whom they throttle.
+    /// The quotas and the entities that they throttle. `missing` lists the nodes that did not report their
+    /// throttling.
     public record QuotaList(List<QuotaRow> quotas, List<ThrottledRow> throttled, List<String> missing) {}
 
     public record QuotaRow(String who, Map<String, String> limits) {}
 
-    /// `who` was above this quota within the last minute, and these consumer groups waited for it.
+    /// A quota that the entity `who` exceeded within the last minute, and the consumer groups that it delayed.
     public record ThrottledRow(String who, String quota, String limit, List<String> consumers) {}
 }

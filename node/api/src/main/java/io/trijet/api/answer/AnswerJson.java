@@ -18,12 +18,12 @@ public final class AnswerJson {
 
     private AnswerJson() {}
 
-    /// In one line.
+    /// Serializes a response as one line of JSON.
     public static String text(Object answer) {
         return MAPPER.writeValueAsString(answer);
     }
 
-    /// JSON that is not such a response reads as one with all fields omitted.
+    /// Converts JSON to a response record. JSON that does not match the type is read as if all fields were omitted.
     public static <T> T read(JsonNode answer, Class<T> type) {
         try {
             return MAPPER.treeToValue(answer, type);

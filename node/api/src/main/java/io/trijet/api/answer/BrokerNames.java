@@ -9,8 +9,9 @@ public record BrokerNames(List<BrokerName> brokerNames) {
         brokerNames = List.copyOf(brokerNames);
     }
 
-    /// `state` is `open`, or `closed` to producers, or that of a new one: `coming` until all nodes have opened it and
-    /// it has a leader, and then `readable` while only consumers know it. `missingOn` are the nodes that lack it.
+    /// A broker name and its `state`: `open`, or `closed` to producers. A new broker name is `coming` until all
+    /// nodes have opened it and it has a leader, and then `readable` while only consumers know it. `missingOn`
+    /// lists the nodes that lack it.
     public record BrokerName(String name, String state, List<String> missingOn) {
         public static final String OPEN = "open";
         public static final String CLOSED = "closed";

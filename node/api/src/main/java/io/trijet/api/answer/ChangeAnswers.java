@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ChangeAnswers {
     private ChangeAnswers() {}
 
-    /// What is not known of the loss is below 0.
+    /// The result of a promotion. `lostBytes` and `lostMessages` are negative if unknown.
     public record Promotion(long term, long lostBytes, long lostMessages) {}
 
     public record Handover(String leader, long term) {}
@@ -18,7 +18,7 @@ public final class ChangeAnswers {
 
     public record ClockResult(boolean confirmed) {}
 
-    /// A redriven dead letter: its topic and broker name, and whether it is safe there.
+    /// A redriven dead letter: its topic and broker name, and whether the new message is committed.
     public record RedriveResult(
             String topic, @JsonProperty("group") String brokerName, boolean isSafe) {}
 }

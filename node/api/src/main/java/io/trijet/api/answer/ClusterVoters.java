@@ -22,11 +22,11 @@ public record ClusterVoters(
         warnings = List.copyOf(warnings);
     }
 
-    /// Machines of one rack fail together.
+    /// A node and its rack, which is a set of machines that can fail together.
     public record Place(String node, String rack) {}
 
-    /// Who is to vote for one broker name, and who does. While that changes, `next` has the new ones, and a
-    /// majority of both is needed.
+    /// The target (`wanted`) and current voters of one broker name. During a change, `next` holds the new voters,
+    /// and a majority of both `voters` and `next` is required.
     public record Shard(
             @JsonProperty("group") String brokerName, List<String> wanted, List<String> voters, List<String> next) {
         public Shard {
@@ -40,7 +40,7 @@ public record ClusterVoters(
         }
     }
 
-    /// True once the wanted nodes vote in every shard, and nobody else.
+    /// Returns whether every shard has exactly its target voters.
     public boolean areAllSettled() {
         return shards.stream().allMatch(Shard::hasWantedVoters);
     }

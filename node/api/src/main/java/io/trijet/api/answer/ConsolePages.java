@@ -13,8 +13,9 @@ import java.util.Optional;
 public final class ConsolePages {
     private ConsolePages() {}
 
-    /// Whether the caller may see messages and change something. Of the consumer group that was named: whether it may
-    /// read and redrive its dead letters, and reset and pause it. `person` has logged in at the provider.
+    /// The caller's permissions. `mayChange` covers viewing messages and making changes. For the consumer group in
+    /// the request, `mayRedrive` covers reading and redriving dead letters, and `mayChangeGroup` covers resetting
+    /// and pausing. `person` is the user who logged in through the identity provider, if any.
     public record CallerAccess(
             boolean mayChange,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String why,
@@ -22,7 +23,7 @@ public final class ConsolePages {
             boolean mayChangeGroup,
             Optional<String> person) {}
 
-    /// `node` is the one that answered, and `warnings` are its own.
+    /// The cluster overview. `node` is the responding node, and `warnings` are that node's warnings.
     public record Members(
             String cluster,
             String node,
@@ -32,13 +33,13 @@ public final class ConsolePages {
             List<StuckGroup> stuck,
             List<FailingGroup> failing) {}
 
-    /// A consumer group in which nearly every attempt of the last minute has failed.
+    /// A consumer group in which nearly every delivery attempt of the last minute has failed.
     public record FailingGroup(String consumer, long attempts, long failed) {}
 
-    /// A consumer group that is not paused, and has not moved in a queue for so long although messages wait there.
+    /// A consumer group that is not paused, but has made no progress for `standsMillis` in a queue with a backlog.
     public record StuckGroup(String consumer, long standsMillis) {}
 
-    /// Values that nobody reported for a member are empty.
+    /// The status of a cluster member. Values that no node reported are empty.
     public record Member(
             String node,
             boolean answers,
@@ -60,11 +61,11 @@ public final class ConsolePages {
     /// A broker name's replica on one member.
     public record Copy(String node, Optional<Long> end, Optional<Long> lagBytes, Optional<Boolean> inSync) {}
 
-    /// A part of the topics; `count` is how many there are.
+    /// One page of topics; `count` is the total number of topics.
     public record TopicList(int count, List<TopicRow> topics) {}
 
-    /// `attributes` are those of RocketMQ that the topic has, such as `reserve.time`. `missing` are the nodes whose
-    /// producers are not listed. `consumers` may lack groups that consume only `missingBrokerNames`.
+    /// The details of a topic. `attributes` are its RocketMQ attributes, such as `reserve.time`. `missing` are the
+    /// nodes whose producers are not listed. `consumers` may lack groups that consume only `missingBrokerNames`.
     public record TopicPage(
             @JsonUnwrapped TopicRow topic,
             Map<String, String> attributes,
@@ -73,20 +74,21 @@ public final class ConsolePages {
             List<TopicProducer> producers,
             List<String> missing,
             List<String> missingBrokerNames) {
-        /// Empty if the list of consumer groups is complete.
+        /// Returns a warning if the list of consumer groups may be incomplete.
         public Optional<String> warning() {
             return missingGroups(missingBrokerNames);
         }
     }
 
-    /// The warning for a list of consumer groups to which these broker names did not contribute.
+    /// Returns a warning that consumer groups may be missing because the given broker names did not respond; empty
+    /// if the list is empty.
     public static Optional<String> missingGroups(List<String> brokerNames) {
         if (brokerNames.isEmpty()) return Optional.empty();
         return Optional.of("consumer groups may be missing: no response from " + String.join(", ", brokerNames));
     }
 
-    /// `sender` is a user or, without users, a producer group. `perSecond` are messages of the last minute, `messages`
-    /// those of the last day.
+    /// A producer of a topic. `sender` is a user or, without users, a producer group. `perSecond` is the message
+    /// rate over the last minute, and `messages` the count over the last day.
     public record TopicProducer(String sender, String host, double perSecond, long messages) {}
 
     public record TopicQueue(@JsonProperty("group") String brokerName, int queue, long minOffset, long maxOffset) {}
@@ -99,11 +101,12 @@ public final class ConsolePages {
 
     public record TrafficRow(String name, long messages, long bytes) {}
 
-    /// A part of the consumer groups; `count` is how many there are.
+    /// One page of consumer groups; `count` is the total number of groups.
     public record ConsumerList(int count, List<ConsumerSummary> consumers) {}
 
-    /// `waitingSinceMillis` is when the oldest message was stored that the group has yet to read. The lag of a group
-    /// that `broadcasts` is known to its clients only. `totals` are empty if its account is unknown.
+    /// The summary of a consumer group. `waitingSinceMillis` is the store time of its oldest unread message. The
+    /// lag of a group that `broadcasts` is known only to its clients. `totals` is empty if the group's account is
+    /// unknown.
     public record ConsumerSummary(
             String consumer,
             Optional<Long> lag,
@@ -115,16 +118,16 @@ public final class ConsolePages {
             List<LagCause> causes,
             Optional<GroupAccount.AccountTotals> totals) {}
 
-    /// Why a group is behind: a word for programs, and a sentence for people.
-    /// `messageId` identifies the message that holds up a queue.
+    /// A cause of consumer lag, with a machine-readable `kind` and a human-readable `text`. `messageId` identifies
+    /// the message that blocks a queue.
     public record LagCause(String kind, String text, Optional<String> messageId) {
         public LagCause(String kind, String text) {
             this(kind, text, Optional.empty());
         }
     }
 
-    /// The rates are messages of the last minute; empty if a leader did not answer. `quotas` are the group's own.
-    /// `missing` are the broker names that did not respond.
+    /// The details of a consumer group. The rates cover the last minute, and are empty if a leader did not respond.
+    /// `quotas` are the group's own quotas. `missing` lists the broker names that did not respond.
     public record ConsumerPage(
             @JsonUnwrapped ConsumerSummary consumer,
             Optional<List<ConsumedQueue>> queues,
@@ -135,10 +138,12 @@ public final class ConsolePages {
             List<String> missing,
             Optional<GroupAccount> account) {}
 
-    /// Of the `lag`, `inFlight` messages are popped and not acknowledged, and `retried` of these more than once.
-    /// `owner` is the client that has locked it, or pulled it last. `standsMillis` is how long the group has not
-    /// moved in it although messages wait or, if `held`, how long a POP consumer has been working on the oldest
-    /// one, whose id is `oldestId`.
+    /// A consumer group's progress in one queue.
+    ///
+    /// `inFlight` is the part of `lag` that is popped but not acknowledged, and `retried` the part of `inFlight`
+    /// that was popped more than once. `owner` is the client that has locked the queue or last pulled from it.
+    /// `standsMillis` is how long the group has made no progress despite a backlog or, if `held`, how long a POP
+    /// consumer has been processing the oldest message, whose id is `oldestId`.
     public record ConsumedQueue(
             String topic,
             @JsonProperty("group") String brokerName,
@@ -154,7 +159,7 @@ public final class ConsolePages {
             long standsMillis,
             boolean held,
             Optional<String> oldestId) {
-        /// For people: `orders/broker-a/3`.
+        /// Returns the queue's display name, such as `orders/broker-a/3`.
         public String label() {
             return topic + "/" + brokerName + "/" + queue;
         }
@@ -168,6 +173,6 @@ public final class ConsolePages {
             Optional<String> release,
             List<ClientSubscription> subscriptions) {}
 
-    /// `expression` is of tags, or of SQL.
+    /// A client's subscription to a topic. `expression` is a tag or SQL filter.
     public record ClientSubscription(String topic, String expression) {}
 }

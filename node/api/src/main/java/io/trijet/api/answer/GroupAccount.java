@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// drops are not counted, which is before an upgrade is finished.
 public record GroupAccount(
         List<OwedTopic> topics, Optional<List<DroppedMessages>> dropped, List<WaitingReset> pendingResets) {
-    /// The figures are those of `Account`.
+    /// The messages of one topic that the group has yet to consume. `Account` defines the counts.
     public record OwedTopic(String topic, long unread, long inFlight, long retrying, long delayed, long undecided) {
         private static OwedTopic of(Account one) {
             return new OwedTopic(
@@ -39,17 +39,20 @@ public record GroupAccount(
         }
     }
 
-    /// An empty `topic` stands for any. Unless `exact`, an unknown number comes on top of `messages`.
+    /// The messages dropped for one reason. An empty `topic` means any topic. Unless `exact`, `messages` is a lower
+    /// bound.
     public record DroppedMessages(String topic, String reason, long messages, boolean exact, long lastMillis) {}
 
-    /// A reset to offset `to` that has not taken effect. `reason` is for programs, and `text` for people.
+    /// A reset to offset `to` that has not taken effect yet, with a machine-readable `reason` and a human-readable
+    /// `text`.
     public record WaitingReset(
             String topic, @JsonProperty("group") String brokerName, int queue, long to, String reason, String text) {}
 
-    /// The sums over all topics. `retrying` is part of `owed`. Unless `exact`, more than `dropped` may be gone.
+    /// The sums over all topics. `retrying` is part of `owed`. Unless `exact`, `dropped` is a lower bound.
     public record AccountTotals(long owed, long retrying, long dropped, boolean exact) {}
 
-    /// Sums the responses of all broker names. Empty if one is incomplete: part of a sum would look like all of it.
+    /// Sums the responses of all broker names. Returns empty if any is incomplete, because a partial sum would be
+    /// mistaken for the total.
     public static Optional<GroupAccount> of(Map<String, Accounts> byBrokerName) {
         var all = byBrokerName.values();
         if (!all.stream().allMatch(Accounts::isComplete)) return Optional.empty();

@@ -16,8 +16,8 @@ public record HistoryPage(
         List<ClusterSample> samples,
         List<ClusterEvent> events,
         boolean moreEvents) {
-    /// Messages a second that were stored and delivered, the time from append to commit, and the lag of all consumer
-    /// groups. Each is empty where it is not known.
+    /// One sample: the rates of stored and delivered messages, the latency from append to commit, and the total lag
+    /// of all consumer groups. Unknown values are empty.
     public record ClusterSample(
             long atMillis,
             Optional<Double> inPerSecond,
@@ -26,10 +26,12 @@ public record HistoryPage(
             Optional<Double> p99Millis,
             Optional<Long> lag) {}
 
-    /// `who` is empty unless somebody did it. `seenBy` are the nodes that noted it.
+    /// An event in the cluster. `who` is the user who caused it, or empty. `seenBy` lists the nodes that recorded
+    /// it.
     public record ClusterEvent(long atMillis, String kind, String text, String who, List<String> seenBy) {}
 
-    /// One sample for several, at the time of the last: the mean of the rates and medians, and the highest p99 and lag.
+    /// Merges samples into one with the last sample's time, the mean of the rates and medians, and the highest p99
+    /// and lag.
     public static ClusterSample combined(List<ClusterSample> samples) {
         return new ClusterSample(
                 samples.getLast().atMillis,

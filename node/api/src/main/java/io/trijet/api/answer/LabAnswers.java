@@ -13,9 +13,9 @@ public final class LabAnswers {
     /// `GET /v1/cluster`: the nodes' processes. `mode` is empty while there is no cluster.
     public record LabCluster(Optional<String> mode, List<LabNode> nodes) {}
 
-    /// One node. `state` is that of its process, or `drained` while it runs and counts for nothing.
-    /// `silentMillis` is 0 while it answers, and counts since its last answer or its start.
-    /// `since`: when its process came into its state.
+    /// A node in the lab. `state` is the state of its process, or `drained` if it is running but out of service.
+    /// `silentMillis` is 0 while the node responds, and otherwise the time since its last response or its start.
+    /// `since` is when the process entered its state.
     public record LabNode(
             String node,
             Optional<Long> pid,
@@ -28,7 +28,7 @@ public final class LabAnswers {
             String http,
             Optional<Long> rssBytes) {}
 
-    /// `outcome` is the node's own account: term, and what the promotion may have cost.
+    /// The result of a promotion. `outcome` is the node's own report of the new term and the possible data loss.
     public record LabPromotion(
             String leader, @JsonProperty("group") String brokerName, Optional<Promotion> outcome) {}
 }

@@ -14,7 +14,7 @@ public final class LogAnswers {
     public record RangeChecksum(
             @JsonProperty("group") String brokerName, long from, long to, long bytes, String checksum) {}
 
-    /// Messages between `from` and `to` that a node without a leader has, and does not serve.
+    /// The messages between `from` and `to` that a node holds but does not serve while it has no leader.
     public record UnservedRange(
             @JsonProperty("group") String brokerName,
             long safeEnd,
@@ -23,7 +23,7 @@ public final class LogAnswers {
             long end,
             Optional<ByteBuffer> messages) {}
 
-    /// What a backup needs to know of a cluster.
+    /// The cluster metadata that a backup needs.
     public record BackupSource(
             String cluster,
             String clusterId,
@@ -34,6 +34,6 @@ public final class LogAnswers {
     /// The safe end of a log, as its leader has just confirmed it.
     public record LeaderEnd(long safeEnd) {}
 
-    /// How far a log reaches; `termBefore` is the term of the record that ends where it was asked from.
+    /// The bounds of a log. `termBefore` is the term of the record that ends at the requested position.
     public record LogExtent(long start, long startTerm, int startChain, long safeEnd, long termBefore) {}
 }

@@ -3,8 +3,8 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// Where a message is for a consumer group: `state` for programs, and `text` for people. Nodes of earlier versions
-/// omit both.
+/// The delivery status of a message for one consumer group, with a machine-readable `state` and a human-readable
+/// `text`. Nodes of earlier versions omit both.
 ///
 /// `before` is the number of messages that the group will read first; 0 once this one was `delivered` to it. These
 /// fields and the following ones are meaningful only if the state is `known`.
@@ -17,21 +17,23 @@ public record MessageDelivery(
         boolean deadLetter,
         String state,
         String text) {
-    /// The answer of `GET /v1/console/trace`: `replicas` have the message, the `others` keep its broker name too, and
-    /// do not have it or do not answer. `consumers` may lack groups that consume only `missingBrokerNames`.
+    /// The response of `GET /v1/console/trace`. `replicas` lists the nodes that have the message, and `others` the
+    /// remaining replicas of its broker name, which lack it or did not respond. `consumers` may lack groups that
+    /// consume only `missingBrokerNames`.
     public record Trace(
             List<String> replicas,
             List<String> others,
             List<MessageDelivery> consumers,
             List<String> missingBrokerNames) {}
 
-    /// Unlike the state, `failed` and `deadLetter` include what happened before a redrive.
+    /// Returns a copy whose `failed` and `deadLetter` include the attempts before a redrive. The state is
+    /// unchanged.
     public MessageDelivery withHistory(int maxTries, boolean hasDeadLetter) {
         return new MessageDelivery(
                 consumer, known, delivered, before, Math.max(failed, maxTries), hasDeadLetter, state, text);
     }
 
-    /// For the command line, where scripts look for `delivered` and `not yet`.
+    /// Describes the status for the command line. Scripts rely on the words `delivered` and `not yet`.
     public String describe() {
         return switch (state) {
             case "" -> summary();

@@ -11,12 +11,12 @@ import java.util.Optional;
 /// Messages as the console shows them: the response of `GET /v1/console/messages` and `dead-letters`. `next` is where
 /// the next page begins, if there is one.
 public record MessagePage(List<ListedMessage> messages, Optional<String> next) {
-    /// Only dead letters have `sentAgainAtMillis`: the times at which they were redriven.
+    /// A message in a listing. Only dead letters have `sentAgainAtMillis`, the times at which they were redriven.
     public record ListedMessage(
             @JsonUnwrapped FoundMessage message,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> sentAgainAtMillis) {}
 
-    /// `id` names its place.
+    /// A stored message. `id` is the message id that encodes its location.
     public record FoundMessage(
             String id,
             Optional<String> uniqueKey,
@@ -33,12 +33,12 @@ public record MessagePage(List<ListedMessage> messages, Optional<String> next) {
             Map<String, String> properties,
             Optional<BodyText> body) {}
 
-    /// The whole body as it is stored, in Base64. `compression` is how the client compressed it, if it did.
+    /// The whole body as it is stored, in Base64. `compression` is the algorithm that the client used, if any.
     public record StoredBody(String base64, Optional<String> compression) {}
 
-    /// The beginning of a message's body as text: UTF-8, or hexadecimal digits of anything else.
+    /// The beginning of a message body, as text if it is UTF-8 and otherwise in hexadecimal.
     ///
-    /// `encoding` is `utf-8`, `hex`, or how the client compressed the body: the digits are those of the compressed
-    /// bytes, which a node never unpacks. `storedBytes` is the size of the stored body.
+    /// `encoding` is `utf-8`, `hex`, or the client's compression algorithm. A node never decompresses a body, so it
+    /// shows the compressed bytes in hexadecimal. `storedBytes` is the size of the stored body.
     public record BodyText(String text, String encoding, long storedBytes, boolean isWhole) {}
 }

@@ -7,9 +7,10 @@ import java.util.List;
 public final class NodeHealth {
     private NodeHealth() {}
 
-    /// Whether its event loop runs.
+    /// Whether the node's event loop is running.
     public record Liveness(boolean alive) {}
 
-    /// Whether clients can send and receive there, why not, and what an operator has to see to.
+    /// Whether clients can send and receive through the node, the reasons if they cannot, and warnings for
+    /// operators.
     public record ReadyStatus(boolean ready, List<String> reasons, List<String> warnings) {}
 }

@@ -5,9 +5,9 @@ import java.util.List;
 
 /// A node's current configuration: the response of `GET /v1/config`.
 public record NodeSettings(String node, List<Setting> settings) {
-    /// The source of a value that nobody set.
+    /// The source of a value that was not set explicitly.
     public static final String DEFAULT = "default";
-    /// Sources of what was changed while the cluster ran: for all nodes, and for this one.
+    /// The sources of values that were changed at runtime: `CLUSTER` for all nodes, and `NODE` for this node only.
     public static final String CLUSTER = "cluster";
 
     public static final String NODE = "node";
@@ -16,6 +16,6 @@ public record NodeSettings(String node, List<Setting> settings) {
         settings = List.copyOf(settings);
     }
 
-    /// `whileRunning`: it can be changed without a restart.
+    /// A key with its value and source. `whileRunning` is true if it can be changed without a restart.
     public record Setting(String key, String value, String source, boolean whileRunning) {}
 }

@@ -24,18 +24,18 @@ public record NodeStatus(
         Map<String, Long> refusedSends) {
     private static final String OPEN = "open";
 
-    /// The word for whether clients are let in.
+    /// Returns the value of the `doors` field: `open` if the node accepts clients, otherwise `shut`.
     public static String doors(boolean areOpen) {
         return areOpen ? OPEN : "shut";
     }
 
-    /// Empty if the answer is not a node's.
+    /// Parses a response; empty if it is not a node's status.
     public static Optional<NodeStatus> of(JsonNode answer) {
         return Optional.of(AnswerJson.read(answer, NodeStatus.class))
                 .filter(status -> !status.node().isEmpty());
     }
 
-    /// True once it has started, while it lets clients in.
+    /// Returns whether the node has started and accepts clients.
     public boolean letsClientsIn() {
         return serving && doors.equals(OPEN);
     }

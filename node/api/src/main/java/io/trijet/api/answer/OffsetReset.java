@@ -8,10 +8,11 @@ import java.util.Optional;
 /// The target offsets of a consumer group reset, by queue: the response of `POST /v1/console/reset-preview`.
 /// `remaining` is empty if the group's account is unknown.
 public record OffsetReset(String consumer, List<QueueReset> queues, Optional<Remaining> remaining) {
-    /// The messages that wait outside these queues, and that the group still receives after the reset.
+    /// The messages that wait outside the reset queues, and that the group still receives after the reset.
     public record Remaining(long retrying, long delayed, long undecided) {}
 
-    /// `skipped` messages are not consumed, and `repeated` ones are consumed already. A POP group may have both.
+    /// The reset of one queue. `skipped` counts the unconsumed messages that it skips, and `repeated` the consumed
+    /// messages that are delivered again. A POP group may have both.
     public record QueueReset(
             String topic,
             @JsonProperty("group") String brokerName,
@@ -21,10 +22,10 @@ public record OffsetReset(String consumer, List<QueueReset> queues, Optional<Rem
             long skipped,
             long repeated) {}
 
-    /// The answer of `POST /v1/console/reset`.
+    /// The response of `POST /v1/console/reset`.
     public record ResetResult(int queues) {}
 
-    /// For one request, whose body has a limit.
+    /// The maximum number of queues per request, which keeps the body within its size limit.
     public static final int MAX_QUEUES = 200;
 
     public long skipped() {

@@ -24,7 +24,7 @@ public record ReplicationReport(
         int newestFeatureLevel,
         @JsonProperty("groups") List<ShardReport> shards,
         Optional<ZoneReport> zones) {
-    /// The reason in `unready` of a node that serves, and is ready in a moment without anybody's doing.
+    /// The reason in `unready` for a node that is already serving and will shortly become ready by itself.
     public static final String PREPARING = "TLS for version 5 clients is being prepared: wait";
 
     /// Nodes of version 0.1.0 do not report their feature levels: they support only the first.
@@ -33,11 +33,11 @@ public record ReplicationReport(
         newestFeatureLevel = Math.max(1, newestFeatureLevel);
     }
 
-    /// `ofNodes` has the members whose zone this node knows. `ackZones` is its key, which an operator may have
-    /// `relaxed`.
+    /// The zone configuration. `ofNodes` maps members to their zones, where known. `ackZones` is this node's
+    /// `ack-zones` setting, which an operator may have `relaxed`.
     public record ZoneReport(Map<String, String> ofNodes, int ackZones, boolean relaxed) {}
 
-    /// One shard, as the node knows it. Ends are positions of its log.
+    /// This node's view of one shard. `start` and the ends are log positions.
     public record ShardReport(
             @JsonProperty("group") String brokerName,
             String mode,
@@ -64,7 +64,7 @@ public record ReplicationReport(
         }
     }
 
-    /// A replica of a shard. How far it is, only itself and the leader know.
+    /// A replica of a shard. Its progress is known only to the replica itself and to the leader.
     public record ReplicaReport(
             String node,
             String role,
@@ -76,8 +76,8 @@ public record ReplicationReport(
             String reason,
             long silentMillis) {}
 
-    /// The node led, followed, voted or missed a leader from that moment on, by its own clock. `whom` is the
-    /// leader, or who got its vote: the field `leader` or `votedFor`.
+    /// A leadership event: at `atMillis` by its own clock, the node became leader or follower, voted, or lost its
+    /// leader. `whom` is the leader or the candidate voted for, and appears in JSON as `leader` or `votedFor`.
     public record Change(
             long atMillis,
             String change,
@@ -100,7 +100,7 @@ public record ReplicationReport(
         }
     }
 
-    /// A range of the log that the node has lost for now.
+    /// A corrupt range of the log that has not been repaired yet.
     public record Damage(String file, long position, long until, String why, String remedy) {}
 
     public static ReplicationReport of(JsonNode answer) {

@@ -21,9 +21,9 @@ public record Verification(
         String whatToDo,
         String judgedBy,
         List<ReplicaCounts> replicas) {
-    /// The counts of one replica. `notYetServed`: in the replica's log, but without a leader it cannot know that it
-    /// may serve the message, which is then neither found nor lost. `misplaced`: found, but not where the
-    /// acknowledgement said. `reusedOffsets`: another message has the offset of an acknowledged one.
+    /// The message counts of one replica. `notYetServed` messages are in its log but cannot be served without a
+    /// leader, and count as neither found nor lost. `misplaced` messages were found, but not where their
+    /// acknowledgement said. `reusedOffsets` counts acknowledged offsets that hold a different message.
     public record ReplicaCounts(
             String node,
             long read,
@@ -37,7 +37,8 @@ public record Verification(
             long reusedOffsets,
             long corrupt,
             List<String> firstLost) {
-        /// Nothing is wrong with this replica taken alone. Also a field of the answer: `clean`.
+        /// Returns whether this replica passed all checks that involve no other replica. Appears in JSON as
+        /// `clean`.
         public boolean isClean() {
             return lost == 0
                     && notYetServed == 0

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLSocket;
 
 /// The identity that a program presents to brokers and name servers: its user, if any, and whether it uses TLS.
 public final class CallerIdentity {
-    /// Nobody, in plain text.
+    /// The identity without a user and without TLS.
     public static final CallerIdentity ANONYMOUS = new CallerIdentity(Optional.empty(), Optional.empty(), "");
 
     private record Signer(String user, RequestSignature signature) {}
@@ -21,14 +21,14 @@ public final class CallerIdentity {
     private final Optional<SSLContext> tls;
     private final String tlsHint;
 
-    /// Without `tls` the connection is plain text; `tlsHint` says how to have one in TLS.
+    /// Creates an identity. Without `tls`, connections are plaintext; `tlsHint` tells the user how to enable TLS.
     public CallerIdentity(Optional<Credentials> user, Optional<SSLContext> tls, String tlsHint) {
         signer = user.map(known -> new Signer(known.user(), new RequestSignature(known.secret())));
         this.tls = tls;
         this.tlsHint = tlsHint;
     }
 
-    /// What may be wrong when the other side closes the connection; empty if nothing is known.
+    /// Returns a hint to append to the error when the server closes the connection; empty if there is none.
     String suspicion() {
         return tls.isPresent() || tlsHint.isEmpty() ? "" : "; if it requires TLS, " + tlsHint;
     }
@@ -39,7 +39,7 @@ public final class CallerIdentity {
                 : signer.get().signature().sign(request, signer.get().user());
     }
 
-    /// The connected socket as it is, or in TLS with `host` checked.
+    /// Wraps a connected socket in TLS and verifies `host`. Returns the socket unchanged if TLS is not configured.
     Socket secure(Socket socket, String host, int port) throws IOException {
         if (tls.isEmpty()) return socket;
         var secured = (SSLSocket) tls.get().getSocketFactory().createSocket(socket, host, port, true);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// One connection to a broker or name server with many requests in flight. Any thread, and no call blocks: one virtual
+/// One connection to a broker or name server with many requests in flight. Thread-safe and non-blocking: one virtual
 /// thread connects and reads, another writes.
 public final class PipelinedClient implements Closeable {
     private static final int CONNECT_MILLIS = 5_000;
@@ -45,12 +45,13 @@ public final class PipelinedClient implements Closeable {
         return client;
     }
 
-    /// False once it has closed, or the node has asked its clients to reconnect.
+    /// Returns false once the connection has closed, or the node has asked its clients to reconnect.
     public synchronized boolean isUsable() {
         return ended.isEmpty() && !isRetired;
     }
 
-    /// Fails with an `IOException` if the connection ends first.
+    /// Sends a request. The future fails with an `IOException` if the connection closes before the response
+    /// arrives.
     public synchronized CompletableFuture<Frame> ask(int code, Fields fields, MemorySegment body) {
         if (ended.isPresent()) return CompletableFuture.failedFuture(ended.get());
         var answer = new CompletableFuture<Frame>();
@@ -96,7 +97,7 @@ public final class PipelinedClient implements Closeable {
         if (isRetired && waiting.isEmpty()) close();
     }
 
-    /// Fails all that is under way with this reason.
+    /// Closes the connection and fails all requests in flight with the given exception.
     public synchronized void end(IOException why) {
         if (ended.isPresent()) return;
         ended = Optional.of(why);

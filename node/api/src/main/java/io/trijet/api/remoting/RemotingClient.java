@@ -26,7 +26,7 @@ import java.time.Duration;
 /// One connection to a broker or name server that sends one request at a time and waits for the response. Owned by one
 /// thread.
 public final class RemotingClient implements Closeable {
-    /// Small, for thousands may be open; what is larger is read past it.
+    /// The size of the read buffer, small because thousands of connections may be open. Larger reads bypass it.
     private static final int BUFFER_BYTES = 4 << 10;
 
     private final Address address;
@@ -44,7 +44,7 @@ public final class RemotingClient implements Closeable {
         out = socket.getOutputStream();
     }
 
-    /// `patience` is for connecting, and then for each answer.
+    /// Opens a connection. The timeout applies to connecting, and then to each response.
     public static RemotingClient connect(Address address, Duration patience, CallerIdentity caller) throws IOException {
         var socket = new Socket();
         try {
@@ -58,7 +58,7 @@ public final class RemotingClient implements Closeable {
         }
     }
 
-    /// Without the brackets of an IPv6 address.
+    /// Returns the host, without the brackets of an IPv6 address.
     public static String host(Address address) {
         var host = address.host();
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
@@ -68,7 +68,7 @@ public final class RemotingClient implements Closeable {
         return address;
     }
 
-    /// The answer to this request; what the other side asks of us meanwhile is passed over.
+    /// Sends a request and waits for its response. Requests that the server sends in the meantime are ignored.
     public Frame ask(int code, Fields fields, MemorySegment body) throws IOException {
         int id = opaque++;
         out.write(request(code, id, fields, body, caller));
@@ -83,7 +83,7 @@ public final class RemotingClient implements Closeable {
         return ask(code, fields, Response.NO_BODY);
     }
 
-    /// A request as it goes over the wire.
+    /// Signs a request and encodes it in the wire format.
     public static byte[] request(int code, int opaque, Fields fields, MemorySegment body, CallerIdentity caller) {
         var request =
                 new Frame(HeaderEncoding.JSON, code, Language.JAVA, FrameCodec.VERSION, opaque, 0, null, fields, body);

@@ -25,13 +25,13 @@ final class BackupAddresses {
     private final NodeHttp.Access access;
     private final List<String> localNodes;
 
-    /// `localNodes` are the URLs of a cluster on this machine.
+    /// Creates a resolver that falls back to `localNodes`, the URLs of a cluster on this machine.
     BackupAddresses(NodeHttp.Access access, List<String> localNodes) {
         this.access = access;
         this.localNodes = localNodes;
     }
 
-    /// The nodes that `--cluster` names.
+    /// Returns the URLs of the nodes that `--cluster` specifies.
     List<String> of(ClusterAddress address) throws ConfigException {
         return switch (address) {
             case ClusterAddress.Urls(var urls) ->
@@ -43,7 +43,8 @@ final class BackupAddresses {
         };
     }
 
-    /// `file` is the configuration that `-c` names.
+    /// Returns the nodes' URLs from the first available source: `file` (the `-c` option), `TRIJET_URL`, the default
+    /// configuration file, or the local nodes.
     List<String> find(Optional<Path> file) throws ConfigException {
         var url = variable("TRIJET_URL");
         if (file.isEmpty() && url.isPresent()) return nodesOfLab(url.get()).orElse(List.of(url.get()));
@@ -64,7 +65,7 @@ final class BackupAddresses {
                 .filter(text -> !text.isEmpty());
     }
 
-    /// Empty if no lab answers there.
+    /// Returns the URLs of the nodes of the lab at `url`; empty if no lab responds there.
     private Optional<List<String>> nodesOfLab(String url) {
         try (var lab = new NodeHttp(url, PATIENCE, access)) {
             var nodes = lab.get("/v1/cluster").read(LabCluster.class).nodes();
@@ -76,7 +77,7 @@ final class BackupAddresses {
         }
     }
 
-    /// True if the node of this machine at `url` is one of these name servers.
+    /// Returns whether the local node at `url` is one of the given name servers.
     private boolean isAmong(String url, String nameServers) {
         try (var node = new NodeHttp(url, PATIENCE, access)) {
             var ports = NodeStatus.of(node.get("/v1/node").json()).stream()

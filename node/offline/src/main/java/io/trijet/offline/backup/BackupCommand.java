@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
 public final class BackupCommand implements Callable<Integer> {
     private static final int DONE = 0;
     private static final int TRY_AGAIN = 75;
-    /// A node that recovers a long log answers late; one that is gone does not connect.
+    /// The response timeout. It is long because a node that is recovering a long log responds late; a node that is
+    /// down already fails when connecting.
     private static final Duration ANSWER = Duration.ofSeconds(40);
 
     private static final List<String> OWN_NODES =
@@ -105,7 +106,7 @@ public final class BackupCommand implements Callable<Integer> {
                 longestWait, new SystemClock(), BackupCommand::pause, BackupCommand::report);
         var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
         try (var thread = LogThreads.start()) {
-            // No directory is created for a cluster that does not answer.
+            // Contact the cluster first, so that no directory is created if it does not respond.
             source.cluster();
             try (var disk = FileDisk.at(directory)) {
                 var bar = new ProgressLine(System.err);

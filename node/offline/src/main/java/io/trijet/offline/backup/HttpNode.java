@@ -73,7 +73,7 @@ final class HttpNode implements SourceNode {
                 "/v1/backup/kept?group=" + encoded(shard) + "&after=" + point.end() + "&record=" + point.record()
                         + "&checksum=" + point.crc() + "&until=" + ask.until() + "&file=" + ask.file() + "&offset="
                         + ask.offset());
-        // Version 0.1.0 keeps nothing.
+        // Version 0.1.0 has no kept messages.
         if (answer.status() == NOT_FOUND) return new KeptFetchResponse.Whole(ask.until());
         if (answer.status() == GONE) return new KeptFetchResponse.Unknown();
         var body = answer.served().body();

@@ -21,10 +21,10 @@ final class ProgressLine implements BackupProgress {
     private long end;
     private long position;
     private int drawnPercent = -1;
-    /// Of the shards before this one.
+    /// The bytes copied so far, excluding the log range in progress.
     private long copiedBytes;
 
-    /// Of the kept files that are being copied.
+    /// The bytes copied so far from the current shard's files of kept messages.
     private long keptBytes;
 
     ProgressLine(PrintStream out) {
@@ -86,7 +86,7 @@ final class ProgressLine implements BackupProgress {
         out.println("trijet: " + text);
     }
 
-    /// What was copied in all, for people.
+    /// Returns the total size copied, formatted for display.
     String copied() {
         return String.format(Locale.ROOT, "%.1f MiB", (copiedBytes + position - start) / MIB);
     }

@@ -31,7 +31,7 @@ public final class StoredBackup implements AutoCloseable {
         return new StoredBackup(disk, Restore.manifestOf(disk));
     }
 
-    /// Which cluster was copied, and when, for people.
+    /// Returns a description with the cluster's name and the time of the backup.
     public String describe() {
         return "backup of cluster " + manifest.cluster() + " from " + manifest.takenAt();
     }
@@ -41,7 +41,8 @@ public final class StoredBackup implements AutoCloseable {
         return manifest.fingerprint();
     }
 
-    /// What the data directory `root` of the node that `config` describes begins with.
+    /// Returns the initial contents that restore this backup into `root`, the data directory of the configured
+    /// node.
     public NodeDirectory.Contents into(NodeConfig config, Disk root) throws ConfigException, IOException {
         try {
             return new Restore(disk, config, root, thread, new ProgressLine(System.err));

@@ -27,12 +27,13 @@ final class ClusterIds {
 
     private ClusterIds() {}
 
-    /// Derived from the configuration: equal wherever cluster and members are configured alike.
+    /// Derives an id from the cluster name and members, so that identically configured nodes get the same id.
     static String derived(Configuration values) {
         return derived(values, "");
     }
 
-    /// The same for a cluster that begins with the contents of a backup: another one for each backup.
+    /// Derives the id of a restored cluster from its name, its members and the backup's fingerprint, so that each
+    /// backup yields a different id.
     static String derived(Configuration values, String backup) {
         var text = values.get(Keys.CLUSTER) + " " + new TreeMap<>(values.get(Keys.MEMBERS)) + backup;
         try {
@@ -43,8 +44,8 @@ final class ClusterIds {
         }
     }
 
-    /// The id that a running member reports, if its control API can be reached from here at the port that this
-    /// node has. A cluster that was formed in another way has another id than the derived one.
+    /// Returns the cluster id that a running member reports, if its control API is reachable on the same port as
+    /// this node's. The id differs from the derived one if the cluster was formed in another way.
     static Optional<String> running(ServerConfig config, Map<String, String> environment) {
         var access = new NodeHttp.Access(List.of(), environment);
         for (var member : config.memberAddresses().members().entrySet()) {
@@ -58,7 +59,7 @@ final class ClusterIds {
                         .filter(found -> !found.isEmpty());
                 if (id.isPresent()) return id;
             } catch (ConnectException _) {
-                // It is not running, or not reached from here.
+                // The member is not running, or is unreachable from here.
             } catch (IOException e) {
                 reportHidden(e);
             }

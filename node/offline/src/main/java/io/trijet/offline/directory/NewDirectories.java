@@ -40,7 +40,7 @@ final class NewDirectories {
 
     private NewDirectories() {}
 
-    /// Formats none of the directories if one of them is in use.
+    /// Formats the directories, or none of them if any is already in use.
     static void format(List<ServerConfig> configs, Filling filling) throws ConfigException, IOException {
         var disks = unused(configs);
         boolean isWhole = configs.stream()
@@ -49,7 +49,7 @@ final class NewDirectories {
                 .containsAll(configs.getFirst().memberAddresses().members().keySet());
         var directoryIds = new TreeMap<NodeId, String>();
         for (var entry : disks.entrySet()) {
-            // First: without it the directory would be taken for one that replaces another.
+            // Write this marker first: without it, the directory would be mistaken for a replacement of a lost one.
             if (!isWhole) ClusterForming.postpone(entry.getValue());
             var contents = filling.of(entry.getKey(), entry.getValue());
             directoryIds.put(self(entry.getKey()), format(entry.getKey(), entry.getValue(), contents));
@@ -65,7 +65,7 @@ final class NewDirectories {
                     + " and start them: they form the cluster once all are running, or join it if it exists.");
     }
 
-    /// The data directories, none of which was ever used. Nothing is changed if one of them was.
+    /// Opens the data directories for formatting. Throws without changing anything if any of them was ever used.
     private static SequencedMap<ServerConfig, FileDisk> unused(List<ServerConfig> configs)
             throws ConfigException, IOException {
         var disks = new LinkedHashMap<ServerConfig, FileDisk>();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The file that is sent with a bug report. An item that cannot be collected is replaced by the reason.
 final class Bundle {
-    /// Of each log its end.
+    /// The maximum number of bytes taken from the end of each log file.
     private static final int LOG_BYTES = 8 << 20;
 
     private final ZipOutputStream zip;
@@ -36,7 +36,7 @@ final class Bundle {
         zip.closeEntry();
     }
 
-    /// Versions and resources of this machine.
+    /// Adds this machine's software versions and resources.
     void addSystem() throws IOException {
         var text = new StringBuilder();
         for (var key : new String[] {"os.name", "os.version", "os.arch", "java.vm.name", "java.vm.version"})
@@ -57,7 +57,8 @@ final class Bundle {
         }
     }
 
-    /// The end of each log. Those of several nodes often have the same name.
+    /// Adds the tail of each log file. Logs of different nodes often have the same name, so duplicates go into
+    /// numbered directories.
     void addLogs(List<Path> logs) throws IOException {
         var names = new HashSet<String>();
         for (int i = 0; i < logs.size(); i++) {
@@ -78,7 +79,7 @@ final class Bundle {
         }
     }
 
-    /// Names and sizes of the files below a directory, not what is in them.
+    /// Adds the names and sizes of the files under a directory, but not their contents.
     void addTree(String name, Path root) throws IOException {
         var text = new StringBuilder();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -89,7 +90,7 @@ final class Bundle {
                 return FileVisitResult.CONTINUE;
             }
 
-            // A node that runs deletes files meanwhile.
+            // Skips the file, because a running node may delete files during the walk.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException why) {
                 return FileVisitResult.CONTINUE;

@@ -68,7 +68,7 @@ public final class BundleCommand implements Callable<Integer> {
         try {
             write();
         } catch (IOException e) {
-            // Half a bundle would stand in the way of the next.
+            // A partial bundle would block the next attempt.
             Files.delete(target);
             throw e;
         }
@@ -90,7 +90,7 @@ public final class BundleCommand implements Callable<Integer> {
         }
     }
 
-    /// Last: what is wrong may be the settings.
+    /// Adds the settings and everything that depends on them. Called last, because the settings may be invalid.
     private void addSettings(Bundle bundle) throws IOException {
         try {
             var values = Configuration.load(file, System.getenv(), flags);
@@ -103,7 +103,8 @@ public final class BundleCommand implements Callable<Integer> {
         }
     }
 
-    /// Other nodes on this machine have other ports: make a bundle with the configuration of each.
+    /// Adds one node's status pages and metrics. Other nodes on this machine use different ports, so each needs a
+    /// bundle created with its own configuration.
     private static void addPages(Bundle bundle, String name, String url) throws IOException {
         try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
             for (var page : PAGES) bundle.add("nodes/" + name + page.replace('/', '-') + ".txt", answer(node, page));

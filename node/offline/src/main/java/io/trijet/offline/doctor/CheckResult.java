@@ -7,9 +7,9 @@ import java.util.Locale;
 record CheckResult(Verdict verdict, String subject, String found, String remedy) {
     enum Verdict {
         OK,
-        /// The node works, and not as well as it could.
+        /// The node works, but not as well as it could.
         WARNING,
-        /// The node does not start, or does not serve.
+        /// The node cannot start, or cannot serve clients.
         PROBLEM
     }
 

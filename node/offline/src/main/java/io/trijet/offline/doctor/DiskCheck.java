@@ -18,7 +18,7 @@ final class DiskCheck {
     private static final int WRITES = 50;
     private static final int BLOCK_BYTES = 4096;
     private static final Duration SLOW = Duration.ofMillis(20);
-    /// From here on the oldest messages may be deleted before their time.
+    /// The disk usage from which the oldest messages may be deleted before their retention expires.
     private static final double FULL = 0.85;
 
     private DiskCheck() {}

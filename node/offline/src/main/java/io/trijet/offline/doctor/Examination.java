@@ -15,7 +15,7 @@ import java.util.Map;
 
 /// All checks for the node that a configuration describes, on the machine where it will run.
 final class Examination {
-    /// So many does a node use besides those of its clients.
+    /// The number of file descriptors that a node needs in addition to its client connections.
     private static final int OWN_FILES = 512;
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -45,7 +45,8 @@ final class Examination {
         }
     }
 
-    /// The process that listens in the data directory is this node, whatever authentication its ports require.
+    /// Returns whether the node is running. Uses the liveness socket in the data directory, which identifies this
+    /// node and works whatever authentication its ports require.
     private static boolean isRunning(ServerConfig config) {
         try {
             return LivenessSocket.ask(config.data(), PATIENCE).isPresent();

@@ -31,7 +31,7 @@ import java.util.Optional;
 /// Checks that the other members are reachable, and that their clocks agree with this machine's.
 final class MemberCheck {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
-    /// The header of an answer has whole seconds.
+    /// The clock skew that causes a warning. It allows for the one-second resolution of the HTTP `Date` header.
     private static final Duration SKEW = Duration.ofSeconds(3);
 
     private MemberCheck() {}
@@ -49,7 +49,8 @@ final class MemberCheck {
         return findings;
     }
 
-    /// Once its nodes have changed the cluster's own list counts, as for the node. So does a configured address.
+    /// Returns the members as the node would determine them: the stored list if membership has changed, otherwise
+    /// the configured one. A configured address overrides a stored one.
     private static Map<NodeId, Address> members(ServerConfig config, List<CheckResult> findings) {
         var configured = config.memberAddresses().members();
         if (!Files.exists(config.data().resolve(StoredNodes.FILE))) return configured;
@@ -94,7 +95,8 @@ final class MemberCheck {
         }
     }
 
-    /// `date` is the other node's time. Empty if its HTTP API is unreachable from here.
+    /// Compares this machine's clock with `date`, the other node's time. Returns empty if that time is unknown, as
+    /// when the node's HTTP API is unreachable.
     private static Optional<CheckResult> clock(String name, Optional<String> date) {
         if (date.isEmpty()) return Optional.empty();
         try {

@@ -53,7 +53,8 @@ final class RetentionCheck {
                 .toList();
     }
 
-    /// A value that was set while the cluster runs says nothing about the other node's file.
+    /// Compares the local file with another node's settings. Skips values that were set at runtime, because they
+    /// say nothing about that node's file.
     static List<CheckResult> compare(LiveSettings own, NodeSettings other) {
         var findings = new ArrayList<CheckResult>();
         for (var theirs : other.settings()) {
@@ -68,7 +69,7 @@ final class RetentionCheck {
         return findings;
     }
 
-    /// This file's value, if the key is one that nodes compare and the values differ.
+    /// Returns the local file's value if nodes must agree on the key and the other node's value differs.
     private static Optional<String> differing(LiveSettings own, NodeSettings.Setting theirs) {
         if (theirs.key().equals(FileSettings.ARCHIVE))
             return Optional.of(own.reader().archiveLocation())
@@ -86,7 +87,8 @@ final class RetentionCheck {
         return value.isEmpty() ? "not set" : value;
     }
 
-    /// Nothing if the node does not answer, which `MemberCheck` reports.
+    /// Fetches a response from a node and evaluates it. Returns no findings if the node does not respond, which
+    /// `MemberCheck` reports.
     static <T> List<CheckResult> ask(String url, String path, Class<T> type, Function<T, List<CheckResult>> judge) {
         try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
             var answer = node.get(path);

@@ -47,7 +47,7 @@ public final class LogCommand {
         json
     }
 
-    /// The option that selects it.
+    /// The option that selects the output format.
     static final class Format {
         @Option(
                 names = "-o",
@@ -188,7 +188,8 @@ public final class LogCommand {
         return isSound ? Exit.DONE : Exit.NO;
     }
 
-    /// Of a backup those that its manifest names, so that a missing one is noticed; else those that are there.
+    /// Returns the numbers of the kept files to verify. For a backup they come from its manifest, so that a missing
+    /// file is detected; otherwise from the directory.
     private static List<Long> keptFiles(Place place, int shard) throws IOException {
         var named = BackupManifest.read(place.root())
                 .filter(manifest -> shard < manifest.shards().size())

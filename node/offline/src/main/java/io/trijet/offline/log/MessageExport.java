@@ -32,7 +32,8 @@ record MessageExport(String brokerName, long from, PrintStream to) {
         });
     }
 
-    /// Prints the messages of the cut tails in `diverged/`. Throws in the end if a file cannot be read.
+    /// Prints the messages of the truncated tails in `diverged/`. If a file cannot be read, throws after printing
+    /// the others.
     void printDiverged(Disk shard) throws IOException {
         var unread = new ArrayList<String>();
         for (var tail : LogInspection.diverged(shard)) {
@@ -52,7 +53,7 @@ record MessageExport(String brokerName, long from, PrintStream to) {
                             + " writing of a file, the next file for that position has its messages");
     }
 
-    /// `position` is that of the record that holds the messages, where a log can be cut.
+    /// Prints the messages of one record. `position` is the record's position, at which a log can be truncated.
     private void print(long position, MemorySegment messages) {
         long next = 0;
         for (var message : MessageCodec.decodeAll(messages)) {

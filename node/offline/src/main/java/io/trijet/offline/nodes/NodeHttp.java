@@ -30,7 +30,7 @@ public final class NodeHttp implements AutoCloseable {
             environment = Map.copyOf(environment);
         }
 
-        /// What a process has without being given anything.
+        /// Returns the default credentials: the process's environment, and no token files.
         public static Access ofProcess() {
             return new Access(List.of(), System.getenv());
         }
@@ -43,7 +43,7 @@ public final class NodeHttp implements AutoCloseable {
         }
     }
 
-    /// `patience` is for one answer.
+    /// Creates a client whose timeout applies to each response.
     public NodeHttp(String url, Duration patience, Access access) {
         this.url = url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
         this.patience = patience;
@@ -54,7 +54,8 @@ public final class NodeHttp implements AutoCloseable {
         return url;
     }
 
-    /// Throws `ConnectException` if nothing answers, and another `IOException` if something does, but not as it should.
+    /// Sends a GET request. Throws `ConnectException` if the node is unreachable, and another `IOException` for
+    /// other failures, such as a timeout or a TLS error.
     public ApiAnswer get(String path) throws IOException {
         try {
             return client.get(URI.create(url + path), patience);

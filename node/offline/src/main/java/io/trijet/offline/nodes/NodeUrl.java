@@ -13,27 +13,27 @@ import java.util.SequencedMap;
 public final class NodeUrl {
     private NodeUrl() {}
 
-    /// `host` as it is configured: if it stands for all addresses of this machine, its loopback address is taken.
+    /// Builds a URL for a configured host, replacing a wildcard address with loopback.
     public static URI of(boolean isSecured, String host, int port, String path) {
-        // A certificate names hosts, so the name stays where there is one.
+        // Host names are not resolved, because they must match the certificate.
         var name = isAnyAddress(host) ? "127.0.0.1" : host;
         boolean isBareIpv6 = name.indexOf(':') >= 0 && !name.startsWith("[");
         var scheme = isSecured ? "https://" : "http://";
         return URI.create(scheme + (isBareIpv6 ? "[" + name + "]" : name) + ":" + port + path);
     }
 
-    /// Of the node on `host` that is configured like this one.
+    /// Returns the URL of the node on `host`, assuming that it uses this node's scheme and port.
     public static String of(ServerConfig config, String host) {
         return of(config.tls().http(), host, config.listening().http().port(), "")
                 .toString();
     }
 
-    /// Of each member by its name. Other nodes on this machine have ports of their own and are missing.
+    /// Returns each member's URL by node name. Omits other nodes on this machine, because they use different ports.
     public static SequencedMap<String, String> ofMembers(ServerConfig config) {
         var urls = new LinkedHashMap<String, String>();
         for (var member : config.memberAddresses().members().entrySet()) {
             boolean isSelf = member.getKey().equals(config.node().self());
-            // A company's certificate has the machine's name, not its loopback address.
+            // A certificate from a corporate CA lists the machine's name, not its loopback address.
             boolean isByName = config.tls().http()
                     && isAnyAddress(config.listening().http().host());
             var host = isSelf && !isByName
@@ -48,7 +48,7 @@ public final class NodeUrl {
         try {
             return host.equals("*") || InetAddress.ofLiteral(host).isAnyLocalAddress();
         } catch (IllegalArgumentException _) {
-            // A name.
+            // The host is a name, not an IP address.
             return false;
         }
     }
