@@ -16,7 +16,7 @@ final class Backend {
     private static final int FAILURES_UNTIL_DOWN = 3;
     private static final int AVOIDED_STATUS = 404;
 
-    /// The best first.
+    /// The health states of a node, from best to worst.
     enum State {
         UP,
         AVOIDED,
@@ -28,7 +28,7 @@ final class Backend {
     private final Set<SocketPair> connections = ConcurrentHashMap.newKeySet();
     private volatile State state = State.DOWN;
     private volatile List<BalancerTargets.Port> ports = List.of();
-    /// Owned by the thread that checks.
+    /// The number of consecutive failed health checks. Owned by the health check thread.
     private int failures;
 
     Backend(NodePlan node, NodeApiClient http) {
@@ -48,7 +48,8 @@ final class Backend {
         return connections;
     }
 
-    /// False if the check failed. A node that is down loses its connections, so that clients of a hung one go on.
+    /// Runs a health check and returns whether it passed. Closes the connections to a node that is down, so that
+    /// the clients of a hung node can reconnect elsewhere.
     boolean check() throws InterruptedException {
         int status = status("/health/clients");
         boolean isUp = status == 200 || status == AVOIDED_STATUS;
@@ -61,12 +62,12 @@ final class Backend {
         return isUp;
     }
 
-    /// Keeps what it knows if the node does not answer.
+    /// Queries the node for its ports. Keeps the known ports if the request fails.
     void learnPorts(OneAddress address) throws InterruptedException {
         try {
             ports = address.targetsOf(node, http).ports();
         } catch (IOException | NodeApiClient.Rejected _) {
-            // It is asked again after a later check.
+            // The request is retried after a later health check.
         }
     }
 
@@ -74,7 +75,7 @@ final class Backend {
         return state == State.UP && status("/health/leader/" + brokerName) == 200;
     }
 
-    /// 0 without an answer.
+    /// Returns the HTTP status of a GET request for `path`, or 0 if the node does not respond.
     private int status(String path) throws InterruptedException {
         try {
             http.get(node, path, ANSWERS_WITHIN);

@@ -41,7 +41,7 @@ public final class BuiltInBalancer implements AutoCloseable {
     private final NodeApiClient http;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<NodePlan, Backend> backends = new ConcurrentHashMap<>();
-    /// By their ports; empty for one that could not be opened. Guarded by this object.
+    /// The listening sockets by port; empty for a port that could not be opened. Guarded by this object.
     private final Map<Integer, Optional<ServerSocket>> listeners = new HashMap<>();
 
     private BuiltInBalancer(OneAddress address, NodeApiClient http) {
@@ -49,14 +49,15 @@ public final class BuiltInBalancer implements AutoCloseable {
         this.http = http;
     }
 
-    /// `nodes` are asked for again and again: they may come and go.
+    /// Starts a balancer. It polls `nodes` continuously, because nodes may be added and removed.
     public static BuiltInBalancer start(OneAddress address, Supplier<List<NodePlan>> nodes, NodeApiClient http) {
         var balancer = new BuiltInBalancer(address, http);
         balancer.run(() -> balancer.follow(nodes));
         return balancer;
     }
 
-    /// Waits until it knows these nodes, and so listens at all ports. False if that takes longer.
+    /// Waits until the balancer knows the ports of `nodes` and listens on their public ports. Returns false on
+    /// timeout.
     public boolean awaitKnown(List<NodePlan> nodes, Duration within) throws InterruptedException {
         return Polling.until(
                 within,
@@ -78,11 +79,11 @@ public final class BuiltInBalancer implements AutoCloseable {
                 } catch (IOException e) {
                     LOG.log(Level.DEBUG, "balancer: socket closed", e);
                 } catch (InterruptedException _) {
-                    // It is closed.
+                    // The balancer was closed.
                 }
             });
         } catch (RejectedExecutionException _) {
-            // It is closed.
+            // The balancer was closed.
         }
     }
 
@@ -109,7 +110,7 @@ public final class BuiltInBalancer implements AutoCloseable {
         }
     }
 
-    /// Without those of broker names that the cluster does not have yet.
+    /// Returns the backend's ports, except those reserved for broker names that the cluster does not have yet.
     private Stream<BalancerTargets.Port> used(Backend backend) {
         return backend.ports().stream()
                 .filter(port -> !port.brokerName().isEmpty()
@@ -169,7 +170,8 @@ public final class BuiltInBalancer implements AutoCloseable {
 
     private record Target(Backend backend, BalancerTargets.Port port, Backend.State state, int connections) {}
 
-    /// The leader first, then the healthiest with the fewest connections.
+    /// Returns the targets for a public port in order of preference: the leader first, then by health, then by
+    /// fewest connections.
     private List<Target> targets(int publicPort) throws InterruptedException {
         var targets = new ArrayList<Target>();
         for (var backend : backends.values())
@@ -190,7 +192,8 @@ public final class BuiltInBalancer implements AutoCloseable {
         return targets;
     }
 
-    /// An interrupt closes the socket that a virtual thread waits for.
+    /// Closes the listeners and all connections: interrupting a virtual thread closes the socket that it is blocked
+    /// on.
     @Override
     public synchronized void close() throws IOException {
         threads.shutdownNow();

@@ -22,7 +22,8 @@ import java.util.Optional;
 public record Haproxy(BackgroundCommand command) implements AutoCloseable {
     private static final Duration LISTENS_WITHIN = Duration.ofSeconds(30);
 
-    /// All nodes must run. Its files go to the plan's logs.
+    /// Starts HAProxy in front of the plan's nodes, which must all be running. Writes its configuration and log to
+    /// the cluster's `logs` directory.
     public static Haproxy start(OneAddress address, ClusterPlan plan, NodeApiClient http)
             throws IOException, InterruptedException {
         var targets = new ArrayList<BalancerTargets>();
@@ -37,7 +38,7 @@ public record Haproxy(BackgroundCommand command) implements AutoCloseable {
                 new Address(NodePlan.HOST, address.nameServer()));
     }
 
-    /// Returns once it listens at `ready`.
+    /// Starts HAProxy with the given configuration, and waits until it listens on `ready`.
     public static Haproxy start(String configuration, Path directory, Address ready)
             throws IOException, InterruptedException {
         var file = Files.writeString(directory.resolve("haproxy.cfg"), configuration + "\n");

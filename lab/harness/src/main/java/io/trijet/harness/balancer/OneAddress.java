@@ -24,24 +24,25 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
         brokers = List.copyOf(brokers);
     }
 
-    /// Beside the customary ports of the nodes.
+    /// Returns the balancer's default ports, which are next to the nodes' default ports.
     public static OneAddress standard() {
         return new OneAddress(9875, 8090, List.of(10_901));
     }
 
-    /// In a `PortBlock` of its own.
+    /// Returns ports from `firstPort` on, which must be the start of a `PortBlock` reserved for the balancer.
     public static OneAddress startingAt(int firstPort) {
         var ports = PortPlan.startingAt(firstPort);
         return new OneAddress(ports.namesrv(0), ports.grpc(0), ports.shards(0, MAX_BROKER_NAMES));
     }
 
-    /// For the configuration of every node.
+    /// Returns the settings that make a node advertise the balancer's address. Every node needs them.
     public Map<String, String> settings() {
         var ports = brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
         return Map.of("public-host", NodePlan.HOST, "public-ports", ports);
     }
 
-    /// Routes would send clients to whatever else listens there.
+    /// Throws if a port of the balancer is in use, because routes would send clients to the program that listens
+    /// there.
     public void requireFree() throws ClusterException {
         FreePorts.requireFree(nameServer, "the load balancer (--no-balancer disables it)");
         FreePorts.requireFree(grpc, "the load balancer (--no-balancer disables it)");
@@ -56,8 +57,8 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
         return NodePlan.HOST + ":" + grpc;
     }
 
-    /// Asks a node for its ports. It takes the public ones of name server and gRPC for its own, which on one machine
-    /// they cannot be.
+    /// Queries a node for its ports, and substitutes the balancer's public name server and gRPC ports. A node
+    /// assumes that these two equal its own ports, which is impossible on a single machine.
     BalancerTargets targetsOf(NodePlan node, NodeApiClient http)
             throws IOException, NodeApiClient.Rejected, InterruptedException {
         var reported = AnswerJson.read(http.get(node, "/v1/balancer", Duration.ofSeconds(5)), BalancerTargets.class);

@@ -8,8 +8,8 @@ import java.net.Socket;
 record SocketPair(Socket client, Socket node) {
     private static final int PIECE_BYTES = 16 * 1024;
 
-    /// Returns when both directions have ended. The end of one is passed on as such: a node that sends a client away
-    /// closes its output first.
+    /// Copies bytes in both directions until both have ended. Propagates a half-close, because a node that
+    /// disconnects a client closes its output first.
     void pump() throws InterruptedException {
         var back = Thread.ofVirtual().name("balancer-back").start(() -> copy(node, client));
         copy(client, node);
@@ -32,9 +32,9 @@ record SocketPair(Socket client, Socket node) {
     void close() {
         try (client;
                 node) {
-            // Closes the second also if the first fails.
+            // Closes both sockets, even if closing one fails.
         } catch (IOException _) {
-            // Nothing is left to do with them.
+            // The sockets are no longer used, so the error does not matter.
         }
     }
 }

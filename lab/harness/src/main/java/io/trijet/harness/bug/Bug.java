@@ -15,13 +15,13 @@ public enum Bug {
         this.number = number;
     }
 
-    /// Texts about a bug. `question`: what to think about first; `naive` and `fixed`: the setting
-    /// in which it happens, and the one in which it does not; `why`: what makes the difference;
-    /// `code`: where that is in this program, modules and their classes; `paper`: where to read more.
+    /// The explanation of a bug. `question` introduces it. `naive` is the configuration in which it occurs, `fixed`
+    /// the one in which it does not, and `why` explains the difference. `code` names the relevant modules and
+    /// classes, and `paper` is further reading.
     public record Lesson(
             String title, String question, String naive, String fixed, String why, String code, String paper) {}
 
-    /// From 1, as level 14 numbers them.
+    /// Returns the bug with the given number. Numbers start at 1, as in level 14 of the challenge.
     public static Bug of(int number) {
         for (var bug : values()) if (bug.number == number) return bug;
         throw new IllegalArgumentException("the bug number must be 1 to " + values().length + ", was " + number);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `trijet lab bug N`.
+/// The command `trijet lab bug N`, which demonstrates a classic broker bug and its fix.
 @Command(
         name = "bug",
         description = {
@@ -48,7 +48,7 @@ public final class BugCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /// Current step of the demonstration, for programs.
+    /// A progress line in the JSON output: the current step of the demonstration.
     private record Step(String type, String step, String text) {}
 
     private void report(String step, String text) {

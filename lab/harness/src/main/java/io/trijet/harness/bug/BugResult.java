@@ -32,7 +32,7 @@ public record BugResult(
                 lesson.paper());
     }
 
-    /// For people.
+    /// Formats the result as human-readable text.
     String toText() {
         var table = new TextTable("", "NAIVE", "FIXED")
                 .row("setting", naive.setting(), fixed.setting())

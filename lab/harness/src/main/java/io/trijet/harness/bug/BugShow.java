@@ -96,7 +96,8 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
         return "nothing happened for " + crash.handsOffMillis() / 1_000 + " s, then an operator " + crash.operatorDid();
     }
 
-    /// The first hold is also long enough for a watchdog to trust its nodes.
+    /// Pauses the leader for ten seconds under load, and measures the outage. The initial `hold` step also gives
+    /// the watchdog time to arm.
     private static Side hung(Trial trial, String name, boolean isWatched)
             throws Failure, IOException, InterruptedException {
         trial.createTopic(HUNG, 4);

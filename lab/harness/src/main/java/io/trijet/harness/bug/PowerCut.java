@@ -27,12 +27,13 @@ record PowerCut(Trial trial, int messages) {
     private static final int QUEUES = 4;
     private static final Duration TAKES_WITHIN = Duration.ofSeconds(30);
     private static final Duration FSYNCED_WITHIN = Duration.ofSeconds(3);
-    /// Well before the next fsync of `flush=async`.
+    /// The delay between an fsync and the power cut; well below the fsync interval of `flush=async`.
     private static final Duration AFTER_A_FSYNC = Duration.ofMillis(200);
     private static final int ATTEMPTS = 5;
     private static final Duration POLL = Duration.ofMillis(2);
 
-    /// Acknowledged messages, and the durable end of the log at that time. `isCut`: the power failed at once.
+    /// The result of one attempt: the acknowledged messages, and the log's persisted end at that time. `isCut` is
+    /// true if the power was cut immediately afterwards.
     private record Sent(List<Acknowledged> acknowledged, long failed, long durable, boolean isCut) {}
 
     Side run(String setting, SendingApplication.Pace pace) throws Failure, IOException, InterruptedException {
@@ -53,8 +54,8 @@ record PowerCut(Trial trial, int messages) {
         return new Side(setting, acknowledged.size(), proof.lost(), failed, null, remark);
     }
 
-    /// With `flush=async` the power fails between two fsyncs. If the machine is too busy to hit that window, the
-    /// power does not fail, unless `isLast` is set.
+    /// Sends messages, then cuts the power; with `flush=async`, between two fsyncs. If the machine is too busy to
+    /// hit that window, skips the power cut unless `isLast` is set.
     private Sent send(NodePlan node, SendingApplication.Pace pace, boolean isLast)
             throws ClusterException, IOException, InterruptedException {
         try (var traffic = trial.send(TOPIC, pace)) {
@@ -77,7 +78,7 @@ record PowerCut(Trial trial, int messages) {
         Polling.until(FSYNCED_WITHIN, POLL, () -> log(node).persistedEnd() != before);
     }
 
-    /// What the node says of its log.
+    /// Returns the node's report on its first shard, which includes the log's ends.
     private ShardReport log(NodePlan node) throws IOException, InterruptedException {
         return trial.cluster().replication(node).stream()
                 .flatMap(account -> account.shards().stream())
@@ -85,8 +86,8 @@ record PowerCut(Trial trial, int messages) {
                 .orElseThrow(() -> new IOException(node.name() + " did not report the durable end of its log"));
     }
 
-    /// Zeroes the log from `position` on, as pages that never reached the disk read afterwards. Returns how many
-    /// bytes of records that were.
+    /// Zeroes the log from `position` on, because pages that never reached the disk read as zeros. Returns the
+    /// number of record bytes erased.
     private static long discardFrom(NodePlan node, long position) throws IOException {
         long discarded = 0;
         for (var segment : NodeLogFiles.segments(NodeLogFiles.shards(node).getFirst())) {

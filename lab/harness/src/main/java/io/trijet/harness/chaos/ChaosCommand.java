@@ -109,7 +109,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Mixin
     private SecurityOptions security = new SecurityOptions();
 
-    /// Of the nodes, for users and TLS.
+    /// The node settings that enable authentication and TLS.
     private Map<String, String> settings = Map.of();
 
     @Override
@@ -191,7 +191,7 @@ public final class ChaosCommand implements Callable<Integer> {
         }
     }
 
-    // ---- What there is
+    // ---- Listing scenarios
 
     private int list() {
         var scenarios = Catalogue.all();

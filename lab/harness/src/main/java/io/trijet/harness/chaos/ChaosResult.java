@@ -46,18 +46,18 @@ public record ChaosResult(
     /// Verdict on a run.
     public enum Verdict {
         PASSED,
-        /// A promise was broken, or the cluster did not come to rest.
+        /// A guarantee was violated, or the cluster did not stabilize.
         BROKEN,
-        /// A fault did not bite: the run proves nothing.
+        /// A fault had no effect, so the run proves nothing.
         VOID,
-        /// This machine has not what it needs.
+        /// This machine lacks a prerequisite of the scenario.
         NOT_RUN
     }
 
     /// Number of sends by outcome.
     public record Sends(long ok, long failed, long unknown) {}
 
-    /// Orders that were acknowledged and committed, those that were rolled back, and acknowledged reminders.
+    /// The numbers of acknowledged committed orders, rolled-back orders and delayed reminders.
     public record Deferred(long committed, long rolledBack, long reminders) {
         static Deferred of(OrderHistory orders) {
             return new Deferred(
@@ -74,10 +74,11 @@ public record ChaosResult(
         }
     }
 
-    /// Client's error for sends that are not acknowledged, with numbers left out, and the count of these sends.
+    /// A client error message with its numbers masked, and the count of unacknowledged sends that ended with it.
     public record Rejection(String what, long count) {}
 
-    /// One fault: when, and for how long nothing was acknowledged from then until the next one, or the end.
+    /// The period during which a fault was active. `bit` is whether it had an effect. `silentMillis` is the longest
+    /// time without an acknowledgement from its injection to the next fault or the end of the run.
     public record FaultSpan(String what, double from, double to, boolean bit, long silentMillis) {}
 
     /// Acknowledged sends in one second.

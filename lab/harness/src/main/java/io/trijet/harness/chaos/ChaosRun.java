@@ -53,29 +53,30 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 /// reads all messages back from every replica, and checks the guarantees. Single-threaded.
 final class ChaosRun {
     private static final String TOPIC = "chaos";
-    /// For orders and reminders beside the ordinary messages.
+    /// The topic for transactional orders and delayed reminders.
     private static final String ORDERS = "chaos-orders";
-    /// For clients of version 5.
+    /// The topic for version 5 (gRPC) clients.
     private static final String POPPED = "chaos-popped";
     private static final int QUEUES = 2;
-    /// The client's defaults, but for its route polls: what a switch costs with the default is `trijet
-    /// failover`'s matter.
+    /// The producers' load. The client keeps its defaults except for a shorter route polling interval; `trijet
+    /// failover` measures failover with the default interval.
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(3, Duration.ofMillis(15), 2_000, OptionalInt.of(1_000));
-    /// Longer than the client's heartbeat interval of 30 s. If two client threads try to send a heartbeat at once,
-    /// as when a consumer starts, one is skipped, and pulls are rejected with "not latest" until the next heartbeat
-    /// (apache/rocketmq#3434, #8970).
+    /// The timeout for the first acknowledgement and deliveries. It exceeds the client's heartbeat interval of 30
+    /// s: if two client threads try to send a heartbeat at once, as when a consumer starts, one is skipped, and
+    /// pulls are rejected with "not latest" until the next heartbeat (apache/rocketmq#3434, #8970).
     private static final Duration BEGINS_WITHIN = Duration.ofSeconds(45);
     private static final Duration WARM_UP = Duration.ofSeconds(3);
     private static final Duration COOL_DOWN = Duration.ofSeconds(3);
     private static final Duration CONSUMERS_ARE_PATIENT_FOR = Duration.ofSeconds(40);
-    /// A message that was popped by a call whose answer got lost comes again after a minute.
+    /// The timeout for the POP consumer. If a POP response is lost, its messages are redelivered only after a
+    /// minute.
     private static final Duration POPPING_IS_PATIENT_FOR = Duration.ofSeconds(75);
     private static final Duration SAFE_EVERYWHERE_WITHIN = Duration.ofSeconds(15);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(100);
-    /// Segments are full soon, and what rots is read again soon. Producers are asked about their transactions until
-    /// they answer.
+    /// Node settings under which segments fill quickly, the scrubber finds corruption quickly, and transaction
+    /// checks continue until the producer responds.
     private static final Map<String, String> SETTINGS = Map.of(
             "segment-size", "1MiB",
             "max-message", "256KiB",
@@ -91,7 +92,7 @@ final class ChaosRun {
     private final boolean isServer;
     private final Consumer<String> progress;
 
-    /// `settings` are further keys of the nodes' configuration. `isServer` selects the `ServerProfile`.
+    /// Creates a run. `settings` are added to the nodes' configuration, and `isServer` selects the `ServerProfile`.
     ChaosRun(
             Scenario scenario,
             ClusterMode mode,
@@ -197,7 +198,7 @@ final class ChaosRun {
                 nameServers, new Subscription(topic, group, selector, isOrdered, PACE.pollNameServerMillis()));
     }
 
-    /// Where the acknowledged ones of these messages are.
+    /// Returns the queues and offsets of the acknowledged messages that match `wanted`.
     private static List<MessagePlace> places(List<SentMessage> sent, Predicate<SentMessageId> wanted) {
         return sent.stream()
                 .filter(one -> wanted.test(one.id()))
@@ -205,7 +206,7 @@ final class ChaosRun {
                 .toList();
     }
 
-    /// When what was broken, and for how long nobody could send until the next fault.
+    /// Returns each fault's active period, with the longest send outage between its injection and the next fault.
     private static List<FaultSpan> spans(Trial trial, List<SentMessage> sent)
             throws ClusterException, IOException, InterruptedException {
         var spans = new ArrayList<FaultSpan>();
@@ -239,7 +240,8 @@ final class ChaosRun {
                     "check the nodes' logs");
     }
 
-    /// Followers learn slightly later than the leader that the last messages are safe.
+    /// Waits until every replica's log is committed up to its end. Followers learn the safe end slightly later than
+    /// the leader.
     private static void awaitSafe(TemporaryCluster cluster) throws InterruptedException {
         Polling.until(SAFE_EVERYWHERE_WITHIN, POLL, () -> isSafeEverywhere(cluster));
     }

@@ -29,7 +29,7 @@ final class ConsumerProgress implements AutoCloseable {
     private final List<OffsetObservation> seen = new ArrayList<>();
     private final RepeatedTask looks = RepeatedTask.resting(REST, "progress", this::look);
 
-    /// Queues and consumer groups that are asked about.
+    /// The queues and consumer groups to poll.
     record Asked(String topic, int queues, List<String> groups) {}
 
     private ConsumerProgress(ClusterAdmin admin, Asked asked) {
@@ -47,7 +47,7 @@ final class ConsumerProgress implements AutoCloseable {
         try {
             for (var leader : admin.leaders().entrySet()) look(leader.getKey(), leader.getValue());
         } catch (Failure e) {
-            // Nobody leads: that is what the run is about.
+            // There is no leader, which is expected during a fault.
         }
     }
 
@@ -56,7 +56,7 @@ final class ConsumerProgress implements AutoCloseable {
             for (int queue = 0; queue < asked.queues(); queue++)
                 look(client, new QueueName(asked.topic(), broker, queue));
         } catch (IOException e) {
-            // It is gone, or does not know whether it still leads.
+            // The node is down, or does not know whether it is still the leader.
         }
     }
 
@@ -76,7 +76,7 @@ final class ConsumerProgress implements AutoCloseable {
                 .add("bname", queue.broker());
     }
 
-    /// -1 if it does not say.
+    /// Requests an offset and returns it: 0 if none is stored, or -1 if the broker returns another error.
     private static long offset(RemotingClient client, int code, Fields.Builder fields) throws IOException {
         var answer = client.ask(code, fields.build());
         if (answer.code() == ResponseCode.QUERY_NOT_FOUND) return 0;
@@ -88,7 +88,7 @@ final class ConsumerProgress implements AutoCloseable {
         seen.add(look);
     }
 
-    /// In the order of the looks.
+    /// Returns the observations in chronological order.
     synchronized List<OffsetObservation> seen() {
         return List.copyOf(seen);
     }

@@ -11,13 +11,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Plays a scenario for `chaos --server`: each fault that strikes a healed cluster meets a new `PipelinedLoad`.
+/// Runs a scenario for `chaos --server`, starting a new `PipelinedLoad` before each fault that is injected into a
+/// healed cluster.
 final class LoadedFaults {
     private static final String TOPIC = "chaos-pipelined";
 
     private LoadedFaults() {}
 
-    /// Leaves the cluster healed. The trial fails if an acknowledged message of the load is lost or stored twice.
+    /// Runs the steps under load, and leaves the cluster healed. The trial fails if an acknowledged message of the
+    /// load is lost or stored twice.
     static void play(Trial trial, List<Step> steps) throws Failure, IOException, InterruptedException {
         for (var node : trial.cluster().processes().all()) ServerProfile.require(node);
         trial.createTopic(TOPIC, 1);

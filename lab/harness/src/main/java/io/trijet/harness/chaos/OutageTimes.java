@@ -14,14 +14,15 @@ import java.util.stream.Collectors;
 final class OutageTimes {
     private OutageTimes() {}
 
-    /// Within these times; up to the last send that ended, because nobody sends after that.
+    /// Returns the longest time without an acknowledgement in the given interval. Ignores the time after the last
+    /// send completed.
     static long longestMillis(List<SentMessage> sent, long fromNanos, long toNanos) {
         long end = sent.stream().mapToLong(SentMessage::endedNanos).max().orElse(fromNanos);
         long until = end - toNanos < 0 ? end : toNanos;
         return until - fromNanos <= 0 ? 0 : Gaps.longestMillis(sent, fromNanos, until);
     }
 
-    /// Of the whole run.
+    /// Returns the longest time without an acknowledgement in the whole run.
     static long longestMillis(List<SentMessage> sent) {
         long from = sent.stream()
                 .filter(SentMessage::isAcknowledged)
@@ -31,8 +32,8 @@ final class OutageTimes {
         return longestMillis(sent, from, Long.MAX_VALUE);
     }
 
-    /// For how long a consumer group was given nothing although something waited for it: the longest time from
-    /// a message's acknowledgement until a group was first given it.
+    /// Returns the longest time from a message's acknowledgement to its first delivery to a consumer group, in
+    /// milliseconds.
     static long longestOfConsumers(History history) {
         record Delivery(String group, MessagePlace place) {}
         var first = new HashMap<Delivery, Long>();
@@ -49,7 +50,8 @@ final class OutageTimes {
         return TimeUnit.NANOSECONDS.toMillis(longest);
     }
 
-    /// The longest of any one group: what an application has that must have this group.
+    /// Returns the longest time without an acknowledgement from any one shard, in milliseconds. This is the outage
+    /// seen by an application that must send to that shard.
     static long longestOfAnyShard(List<SentMessage> sent) {
         var byShard = sent.stream()
                 .filter(SentMessage::isAcknowledged)

@@ -28,8 +28,8 @@ final class RunJudgement {
 
     private RunJudgement() {}
 
-    /// Events of a run besides the history that the judge checks.
-    /// `nothingFounded`: topics were to be made, and none was.
+    /// The events of a run that are not part of the history that `Judge` checks. `nothingFounded` is true if the
+    /// run tried to create topics and never succeeded.
     record RunCourse(RunLog runLog, List<FaultSpan> faults, FaultScene stage, boolean nothingFounded) {
         boolean isVoid(boolean mayMiss) {
             if (mayMiss) return faults.stream().noneMatch(FaultSpan::bit);
@@ -87,7 +87,8 @@ final class RunJudgement {
         return sent.stream().filter(one -> outcome(one).equals(outcome)).count();
     }
 
-    /// What is stored and not safe may be lost or not.
+    /// Returns the label for a send's outcome. A message that was stored but not committed may or may not survive,
+    /// so it counts as unknown.
     private static String outcome(SentMessage sent) {
         return switch (sent.outcome()) {
             case ACKNOWLEDGED -> "acknowledged";
@@ -96,7 +97,7 @@ final class RunJudgement {
         };
     }
 
-    /// The most frequent first.
+    /// Groups the unacknowledged sends by error message, most frequent first.
     static List<Rejection> rejections(List<SentMessage> sent) {
         var counts = new TreeMap<String, Long>();
         for (var one : sent) {

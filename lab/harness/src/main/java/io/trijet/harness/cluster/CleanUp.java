@@ -12,7 +12,8 @@ public final class CleanUp implements AutoCloseable {
         this.atExit = new Thread(work, name);
     }
 
-    /// `work` may be done twice where the process ends meanwhile. `name` is that of its thread.
+    /// Registers `work` as a shutdown hook whose thread is called `name`. `work` may run twice if the process exits
+    /// during `close`.
     public static CleanUp of(String name, Runnable work) {
         var cleanUp = new CleanUp(name, work);
         Runtime.getRuntime().addShutdownHook(cleanUp.atExit);
@@ -23,14 +24,14 @@ public final class CleanUp implements AutoCloseable {
     public void close() {
         runToItsEnd();
         try {
-            // Only now: this process may be ended meanwhile, and the rest is done there.
+            // Remove the hook last: if the process is terminated during the cleanup, the hook finishes it.
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            // It is ending.
+            // The JVM is already shutting down.
         }
     }
 
-    /// On a thread of its own, which nobody interrupts.
+    /// Runs the action on a separate thread, so that it cannot be interrupted, and waits for it to finish.
     private void runToItsEnd() {
         var worker = new Thread(work, atExit.getName());
         worker.start();

@@ -29,12 +29,12 @@ public final class ClusterDirectory {
     private static final String IDENTITY = "cluster.properties";
     /// The name of a cluster whose directory does not record one, as created by Trijet 0.1.
     private static final String FIRST_NAME = "trijet";
-    /// In a node's data: the cluster's nodes, once they are others than those that it was formed with.
+    /// The file in a node's data directory that lists the members once they differ from the initial ones.
     private static final String LATER_NODES = "NODES";
-    /// In a node's data: it belongs to no cluster yet.
+    /// The marker file in the data directory of a node that has not joined a cluster yet.
     private static final String FORMING = "FORMING";
     private static final String SECRET = "secret";
-    /// The users and certificates of a lab's cluster.
+    /// The subdirectory with the users and certificates of a lab's cluster.
     private static final String SECURITY = "security";
     private static final int SECRET_BYTES = 32;
     private static final Duration FORMATS_WITHIN = Duration.ofSeconds(60);
@@ -44,22 +44,22 @@ public final class ClusterDirectory {
     private final PeerAddresses ways;
     private final Map<String, String> settings;
 
-    /// Cluster id and secret, which all members share and nobody else has.
+    /// The cluster id and secret, known only to the members.
     record Keys(String clusterId, Path secretFile) {}
 
     public ClusterDirectory(Path directory) {
         this(directory, PeerAddresses.direct(), Map.of());
     }
 
-    /// `ways`: how members reach each other. `settings`: keys of the nodes' configuration that are other than
-    /// usual.
+    /// Creates a handle for a cluster's directory. `ways` gives the addresses at which members reach each other,
+    /// and `settings` override the nodes' default configuration.
     public ClusterDirectory(Path directory, PeerAddresses ways, Map<String, String> settings) {
         this.directory = directory.toAbsolutePath().normalize();
         this.ways = ways;
         this.settings = Map.copyOf(settings);
     }
 
-    /// Cluster that a directory was made for. It was formed with the first `initialNodes` of its nodes.
+    /// The cluster that a directory belongs to. Its first `initialNodes` nodes are the initial members.
     public record Identity(String clusterId, String name, ClusterShape shape, int initialNodes) {
         private Identity with(ClusterShape other) {
             return new Identity(clusterId, name, other, initialNodes);
@@ -70,7 +70,7 @@ public final class ClusterDirectory {
         return directory;
     }
 
-    /// Where `ClusterSecurity` keeps what belongs to the cluster in this directory.
+    /// Returns the subdirectory in which `ClusterSecurity` stores the cluster's users and certificates.
     public static Path securityOf(Path directory) {
         return directory.resolve(SECURITY);
     }
@@ -79,7 +79,7 @@ public final class ClusterDirectory {
         return directory.resolve(SECRET);
     }
 
-    /// Empty if no cluster was formed here.
+    /// Reads the cluster's identity; empty if the directory holds no cluster.
     public Optional<Identity> identity() throws ClusterException {
         var file = directory.resolve(IDENTITY);
         if (!Files.exists(file)) return Optional.empty();
@@ -139,8 +139,8 @@ public final class ClusterDirectory {
         return formatWiped(plan, command);
     }
 
-    /// Makes the directory fit the same cluster with more nodes, or with fewer: what those had that are not in both
-    /// is deleted, and none of them runs.
+    /// Updates the directory for a changed number of nodes. Deletes any data of the added or removed nodes, which
+    /// must not be running.
     public void resize(ClusterPlan plan, NodeCommand command) throws ClusterException, InterruptedException {
         var found = identity()
                 .orElseThrow(() -> new ClusterException("no cluster found in " + directory, "start one first"));
@@ -158,7 +158,7 @@ public final class ClusterDirectory {
         }
     }
 
-    /// True if the node was formatted and no cluster has taken it in yet.
+    /// Returns whether the node is formatted but has not joined a cluster yet.
     public static boolean isWaiting(NodePlan node) {
         return Files.exists(node.data().resolve(FORMING));
     }
@@ -214,7 +214,7 @@ public final class ClusterDirectory {
         replace(directory.resolve(IDENTITY), text);
     }
 
-    /// A directory with files that are not a cluster's is somebody else's.
+    /// Throws if the directory contains files that do not belong to a cluster.
     private void requireOurs() throws IOException, ClusterException {
         try (var names = Files.list(directory)) {
             var stranger = names.filter(path -> !isOurs(path)).findFirst();
@@ -233,7 +233,7 @@ public final class ClusterDirectory {
                 || name.matches("n\\d");
     }
 
-    /// Deletes the data of one node that does not run, and formats it anew: its disk was replaced.
+    /// Simulates a disk replacement: deletes a stopped node's data and formats the node again.
     public void replaceDisk(NodePlan node, NodeCommand command) throws ClusterException, InterruptedException {
         try {
             deleteTree(node.data());
@@ -243,7 +243,7 @@ public final class ClusterDirectory {
         }
     }
 
-    /// Deletes the cluster in this directory, and nothing else that may lie there.
+    /// Deletes the cluster's files, and leaves any other files in the directory.
     public void discard() throws ClusterException {
         if (!Files.exists(directory)) return;
         try (var names = Files.list(directory)) {
@@ -260,7 +260,7 @@ public final class ClusterDirectory {
         writePrivately(secretFile(), randomHex(SECRET_BYTES) + "\n");
     }
 
-    /// For the eyes of this user alone.
+    /// Writes a file that only its owner can read and write.
     static void writePrivately(Path file, String text) throws IOException {
         Files.deleteIfExists(file);
         var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -277,7 +277,8 @@ public final class ClusterDirectory {
         }
     }
 
-    /// An initial member that has not learned of later members does not start if its configuration lists them.
+    /// Returns whether the node's configuration may list all members. An initial member that has not learned of
+    /// later members does not start if its configuration lists them.
     private static boolean knowsAll(NodePlan node, boolean isInitial) throws IOException {
         return !isInitial || isEmpty(node.data()) || Files.exists(node.data().resolve(LATER_NODES));
     }
@@ -293,7 +294,7 @@ public final class ClusterDirectory {
                 "see above; if that disk does not respond, choose another directory with --data DIR");
     }
 
-    /// After a crash the reader sees the old content or the new, whole.
+    /// Replaces a file atomically: after a crash it has either the old or the new content.
     private static void replace(Path file, String content) throws IOException {
         var beside = file.resolveSibling(file.getFileName() + ".new");
         try (var channel = FileChannel.open(
@@ -305,7 +306,7 @@ public final class ClusterDirectory {
         Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /// Deletes a directory and all below it, if it exists.
+    /// Deletes a directory recursively, if it exists.
     public static void deleteTree(Path root) throws IOException {
         if (!Files.exists(root)) return;
         try (var tree = Files.walk(root)) {

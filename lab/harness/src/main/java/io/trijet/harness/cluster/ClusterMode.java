@@ -24,7 +24,8 @@ public enum ClusterMode {
         this.defaultShards = defaultShards;
     }
 
-    /// Reads the word, or RocketMQ's for it; the exception's message lists what there is.
+    /// Parses a mode name; RocketMQ's `dledger` means `raft`. For an unknown name, the exception lists the valid
+    /// ones.
     public static ClusterMode parse(String word) {
         var lower = word.toLowerCase(Locale.ROOT);
         if (lower.equals(DLEDGER)) return RAFT;
@@ -50,12 +51,12 @@ public enum ClusterMode {
         return Math.min(defaultShards, ClusterShape.MAXIMUM_SHARDS);
     }
 
-    /// True if the nodes choose their leader themselves: nobody needs to promote.
+    /// Returns whether leaders are elected, rather than promoted by an operator.
     public boolean electsLeaders() {
         return this == RAFT;
     }
 
-    /// Checks a node count, saying what would be right.
+    /// Returns `count` if this mode allows that many nodes; otherwise throws with the allowed range.
     public int requireNodes(int count) {
         if (this == SINGLE && count != 1) {
             throw new IllegalArgumentException("mode single has one node, not " + count + ": omit --nodes");
@@ -67,7 +68,7 @@ public enum ClusterMode {
         return count;
     }
 
-    /// Checks a shard count, saying what would be right.
+    /// Returns `count` if this mode allows that many shards; otherwise throws with the allowed range.
     public int requireShards(int count) {
         int max = electsLeaders() ? ClusterShape.MAXIMUM_SHARDS : 1;
         if (count < 1 || count > max) {

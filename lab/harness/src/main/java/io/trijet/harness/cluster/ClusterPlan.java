@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 ///
 /// In a new cluster the first node leads the first shard, the second node the second, and so on.
 public record ClusterPlan(String cluster, ClusterShape shape, Path directory, List<NodePlan> nodes) {
-    /// RocketMQ's own default, which commands of its documentation name.
+    /// RocketMQ's default cluster name, which the commands in its documentation use.
     public static final String CLUSTER = "DefaultCluster";
     public static final int MAXIMUM_NODES = 9;
 
-    /// Moment from which a message counts as written: after the fsync, or before it.
+    /// The flush policy: whether a message counts as written after the fsync (`SYNC`) or before it (`ASYNC`).
     public enum Flush {
         SYNC,
         ASYNC
@@ -34,19 +34,19 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
         return new ClusterPlan(CLUSTER, shape, place, nodes);
     }
 
-    /// The same cluster, as somebody sees it who knows of so many nodes only.
+    /// Returns a copy of this plan with only the first `count` nodes.
     ClusterPlan first(int count) {
         return new ClusterPlan(cluster, shape, directory, nodes.subList(0, count));
     }
 
-    /// The same cluster with its first nodes at these addresses.
+    /// Returns a copy of this plan in which the first nodes are on the given hosts.
     ClusterPlan on(List<String> hosts) {
         var moved = new ArrayList<>(nodes);
         for (int i = 0; i < hosts.size(); i++) moved.set(i, nodes.get(i).on(hosts.get(i)));
         return new ClusterPlan(cluster, shape, directory, moved);
     }
 
-    /// The same cluster under another name.
+    /// Returns a copy of this plan with another cluster name.
     ClusterPlan named(String name) {
         return new ClusterPlan(name, shape, directory, nodes);
     }
@@ -59,18 +59,18 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
         return shape.flush();
     }
 
-    /// In the order of their numbers.
+    /// Returns the broker names in shard order.
     public List<String> brokerNames() {
         return shape.brokerNames();
     }
 
-    /// The shard that holds what is the cluster's, and the only one of most modes.
+    /// Returns the name of the first shard, which holds the cluster's metadata. Most modes have no other shard.
     public String firstBrokerName() {
         return brokerNames().getFirst();
     }
 
-    /// The shard's preferred leader: a new cluster's shards are assigned to its nodes round-robin, and leadership
-    /// returns to those nodes. Empty in modes without elections.
+    /// Returns the shard's preferred leader; empty in modes without elections. A new cluster's shards are assigned
+    /// to its nodes round-robin, and leadership returns to those nodes.
     public Optional<String> preferred(String brokerName) {
         int number = brokerNames().indexOf(brokerName);
         boolean isPreferring = mode().electsLeaders() && number >= 0;
@@ -94,7 +94,7 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
                 directory.resolve("logs").resolve(name + ".log"));
     }
 
-    /// All nodes but this one.
+    /// Returns all nodes except `node`.
     public List<NodePlan> others(NodePlan node) {
         return nodes.stream().filter(other -> !other.equals(node)).toList();
     }
@@ -103,30 +103,32 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }
 
-    /// What a client is given as its name server address: all nodes, so that it outlives any of them.
+    /// Returns the name server address list for clients. It names all nodes, so that a client tolerates the failure
+    /// of any one.
     public String namesrvAddresses() {
         return nodes.stream().map(NodePlan::namesrvAddress).collect(Collectors.joining(";"));
     }
 
-    /// What a client of version 5 is given: all nodes, so that it outlives any of them.
+    /// Returns the endpoint list for version 5 clients. It names all nodes, so that a client tolerates the failure
+    /// of any one.
     public String grpcEndpoints() {
         return nodes.stream().map(NodePlan::grpcAddress).collect(Collectors.joining(";"));
     }
 
-    /// For `--node-urls`.
+    /// Returns the nodes' HTTP URLs in the format of `--node-urls`.
     public String nodeUrls() {
         return nodes.stream().map(node -> "http://" + node.httpAddress()).collect(Collectors.joining(","));
     }
 
-    /// `n0@host:port,…` as clients reach them.
+    /// Returns the nodes' client addresses as `n0@host:port,…`.
     String brokers() {
         return nodes.stream()
                 .map(node -> node.name() + "@" + node.brokerAddress())
                 .collect(Collectors.joining(","));
     }
 
-    /// `n0@host:port,…` as one of the nodes wants it: itself by its own address, the others by theirs or by
-    /// what stands before them.
+    /// Returns the `members` setting for the node `self`, as `n0@host:port,…`. The other nodes' addresses may be
+    /// those of relays.
     String members(NodePlan self, PeerAddresses ways) throws IOException {
         var members = new ArrayList<String>();
         for (var node : nodes) {

@@ -23,10 +23,10 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
     private static final int DAYS = 3_650;
     private static final Duration ISSUED_WITHIN = Duration.ofSeconds(60);
 
-    /// Requested security: serve only users, speak TLS everywhere.
+    /// The requested security features: authentication (`users`), and TLS on all connections.
     public record Options(boolean users, boolean tls) {}
 
-    /// What is there.
+    /// Returns the security files that already exist in `directory`.
     public static ClusterSecurity in(Path directory) {
         return new ClusterSecurity(
                 directory,
@@ -80,13 +80,14 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
         return directory.resolve(NODE + "-key.pem");
     }
 
-    /// For people, after what the cluster is: `, users and TLS`.
+    /// Returns a suffix for the cluster's description, such as `, users and TLS`.
     public String describe() {
         if (user.isPresent()) return issuer.isPresent() ? ", users and TLS" : ", users";
         return issuer.isPresent() ? ", TLS" : "";
     }
 
-    /// What to type so that the commands and `mqadmin` reach the cluster; empty where anybody does.
+    /// Returns the shell `export` command that gives `trijet` commands and `mqadmin` access to the cluster; empty
+    /// without users and TLS.
     public String exports() {
         var text = new StringBuilder();
         user.ifPresent(file ->
@@ -96,7 +97,7 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
         return text.isEmpty() ? "" : "export" + text;
     }
 
-    /// The keys of the nodes' configuration.
+    /// Returns the node settings that enable authentication and TLS.
     public Map<String, String> settings() {
         var settings = new TreeMap<String, String>();
         user.ifPresent(file -> {
@@ -115,8 +116,8 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
         return file.toAbsolutePath().toString();
     }
 
-    /// Makes this process a client of such clusters: all that it sends is signed and encrypted. Call it before anything
-    /// talks to one.
+    /// Configures this process to sign and encrypt its requests as the cluster requires. Call it before the first
+    /// connection.
     public void use() throws ClusterException {
         user.ifPresent(OwnCredentials::use);
         try {

@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 /// The shape of a cluster, independent of its location: its mode, its numbers of nodes and shards, and its flush
 /// policy. Validated on construction.
 public record ClusterShape(ClusterMode mode, int nodes, int shardCount, ClusterPlan.Flush flush) {
-    /// As many as a node takes.
+    /// The maximum number of shards that a node supports.
     public static final int MAXIMUM_SHARDS = 18;
 
-    /// As many as have ports in a `PortBlock` with any number of nodes.
+    /// The largest shard count whose ports fit in a `PortBlock` even with the maximum number of nodes.
     public static final int SHARDS_OF_ANY_SIZE = 9;
 
     private static final String FIRST_BROKER_NAME = "broker-";
@@ -23,35 +23,35 @@ public record ClusterShape(ClusterMode mode, int nodes, int shardCount, ClusterP
                     + maximumNodes(shardCount) + " nodes, not " + nodes);
     }
 
-    /// The most nodes that a cluster with so many shards can have on one machine.
+    /// Returns the maximum number of nodes on one machine for the given shard count.
     public static int maximumNodes(int shardCount) {
         return Math.min(ClusterPlan.MAXIMUM_NODES, ClusterPlan.MAXIMUM_NODES * SHARDS_OF_ANY_SIZE / shardCount);
     }
 
-    /// Uses the mode's default numbers of nodes and shards unless they are given.
+    /// Returns a shape with the mode's default numbers of nodes and shards.
     public static ClusterShape of(ClusterMode mode, ClusterPlan.Flush flush) {
         return new ClusterShape(mode, mode.defaultNodes(), mode.defaultShards(), flush);
     }
 
-    /// The shards' names: `broker-a`, `broker-b`, …
+    /// Returns the shards' names: `broker-a`, `broker-b`, …
     public List<String> brokerNames() {
         return IntStream.range(0, shardCount)
                 .mapToObj(number -> FIRST_BROKER_NAME + (char) ('a' + number))
                 .toList();
     }
 
-    /// True if both could have the same data directories. `flush` may change from start to start.
+    /// Returns whether both shapes can use the same data directories. `flush` may change between starts.
     boolean hasSameData(ClusterShape other) {
         return mode == other.mode && nodes == other.nodes && shardCount == other.shardCount;
     }
 
-    /// For people: `mode raft with 3 nodes and 3 broker names`.
+    /// Returns a description such as `mode raft with 3 nodes and 3 broker names`.
     public String describe() {
         var text = "mode " + mode.word() + " with " + nodes + (nodes == 1 ? " node" : " nodes");
         return shardCount == 1 ? text : text + " and " + shardCount + " broker names";
     }
 
-    /// What to type to get it: `--mode raft --nodes 3`.
+    /// Returns the command-line options that select this shape, such as `--mode raft --nodes 3`.
     String options() {
         var text = "--mode " + mode.word() + " --nodes " + nodes;
         return shardCount == mode.defaultShards() ? text : text + " --groups " + shardCount;

@@ -14,17 +14,17 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /// Throws for the first port of `node` that is taken: which, what for, what to do.
+    /// Throws if a port of `node` is in use. The error names the port, its purpose and a remedy.
     public static void requireFree(NodePlan node) throws ClusterException {
         for (var port : node.ports().entrySet()) requireFree(node.host(), port.getKey(), port.getValue());
     }
 
-    /// The same, but gives those who are leaving the time to do so.
+    /// Waits until all ports of `node` are free, for example while its previous process exits. Throws on timeout.
     public static void awaitFree(NodePlan node, Duration patience) throws ClusterException, InterruptedException {
         Polling.retry(patience, POLL, () -> requireFree(node));
     }
 
-    /// The same of one port.
+    /// Waits until the port is free. Throws on timeout.
     public static void awaitFree(int port, String purpose, Duration patience)
             throws ClusterException, InterruptedException {
         Polling.retry(patience, POLL, () -> requireFree(port, purpose));

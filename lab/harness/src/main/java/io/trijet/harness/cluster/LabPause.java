@@ -35,13 +35,14 @@ public final class LabPause {
             description = "keep the lab's nodes running (default: they are stopped while this command's clusters run)")
     private boolean isBeside;
 
-    /// Nodes that stand still until this is closed.
+    /// A handle that keeps the lab's nodes stopped until it is closed.
     public interface Held extends AutoCloseable {
         @Override
         void close();
     }
 
-    /// `reported` receives one line about what happens to the lab's nodes, if there are any.
+    /// Stops the nodes of a running lab until the result is closed. If there are any, `reported` receives one line
+    /// about what happens to them.
     public Held hold(Consumer<String> reported) throws Failure, InterruptedException {
         if (isBeside) return NOBODY;
         var api = lab.open();
@@ -60,11 +61,11 @@ public final class LabPause {
 
     private static String firstLine(InputStream answer) {
         try {
-            // Not closed: that would let the nodes go.
+            // The reader stays open, because closing it would restart the lab's nodes.
             var line = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8)).readLine();
             return line == null ? "{}" : line;
         } catch (IOException e) {
-            // A lab that has gone has no nodes.
+            // The lab has exited, and its nodes with it.
             return "{}";
         }
     }

@@ -16,7 +16,7 @@ public record Leaders(TemporaryCluster cluster) {
     /// Leader of a broker name, and its term.
     public record Leader(NodePlan node, long term) {}
 
-    /// By broker name; of several nodes that claim one, the one with the highest term.
+    /// Returns the leader of each broker name. If several nodes claim to lead one, the highest term wins.
     public SortedMap<String, Leader> all() throws InterruptedException {
         var found = new TreeMap<String, Leader>();
         for (var node : cluster.plan().nodes())
@@ -34,13 +34,13 @@ public record Leaders(TemporaryCluster cluster) {
         return Optional.ofNullable(all().get(brokerName));
     }
 
-    /// Waits for a leader in a later term than `after`. Empty if there is none within that time.
+    /// Waits for a leader with a term greater than `after`. Returns empty on timeout.
     public Optional<Leader> await(String brokerName, long after, Duration within) throws InterruptedException {
         return Polling.ask(
                 within, POLL, () -> of(brokerName).filter(leader -> leader.term() > after), Optional::isPresent);
     }
 
-    /// The broker names that these nodes lead, with their terms.
+    /// Returns the broker names that the given nodes lead, with their terms.
     public SortedMap<String, Long> ledBy(List<NodePlan> nodes) throws InterruptedException {
         var led = new TreeMap<String, Long>();
         all().forEach((brokerName, leader) -> {
@@ -49,7 +49,7 @@ public record Leaders(TemporaryCluster cluster) {
         return led;
     }
 
-    /// Terms in which more than one node led, up to now.
+    /// Returns the terms observed so far that had more than one leader.
     public List<String> contested() throws InterruptedException {
         all();
         return cluster.termLeaders().contested();

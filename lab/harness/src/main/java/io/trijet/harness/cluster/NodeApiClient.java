@@ -39,7 +39,7 @@ public final class NodeApiClient implements AutoCloseable {
     private final ApiClient client = new ApiClient(false, Duration.ofMillis(500), ApiAccess.of(OwnCredentials::known));
     private final LivenessProbe probe = new LivenessProbe();
 
-    /// A node answered with a status other than 2xx.
+    /// Thrown when a node responds with a status other than 2xx.
     public static final class Rejected extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -58,19 +58,19 @@ public final class NodeApiClient implements AutoCloseable {
             return status;
         }
 
-        /// The node's own sentence.
+        /// Returns the node's error message.
         public String detail() {
             return detail;
         }
 
-        /// What to do, or empty.
+        /// Returns the suggested remedy, or an empty string.
         public String hint() {
             return hint;
         }
     }
 
-    /// True if the node has started and lets clients in, whether or not somebody leads yet: `/health/ready`
-    /// also asks for a leader. False also when nothing answers.
+    /// Returns whether the node has started and accepts clients; false if it does not respond. Unlike
+    /// `/health/ready`, this does not require a leader.
     public boolean isServing(NodePlan node) throws InterruptedException {
         try {
             return NodeStatus.of(get(node, "/v1/node", QUICK))
@@ -81,19 +81,19 @@ public final class NodeApiClient implements AutoCloseable {
         }
     }
 
-    /// True if the node's event loop answered in time. Not while it starts, or recovers its log.
+    /// Returns whether the node's event loop responded in time; false while the node starts or recovers its log.
     public boolean isLive(NodePlan node, Duration within) throws InterruptedException {
         return probe.isLive(node.data(), uri(node, "/health/live"), within);
     }
 
-    /// `POST /v1/transfer` to the shard's leader: transfers leadership to another node.
+    /// Transfers a shard's leadership from `leader` to the node `to` (`POST /v1/transfer`).
     public Handover transfer(NodePlan leader, String brokerName, String to, Duration deadline)
             throws IOException, Rejected, InterruptedException {
         var answer = post(leader, "/v1/transfer", Map.of("group", brokerName, "to", to), deadline);
         return AnswerJson.read(answer, Handover.class);
     }
 
-    /// `GET /v1/replication`: how each shard stands, as this node knows it.
+    /// Returns the node's view of each shard's replication state (`GET /v1/replication`).
     public ReplicationReport replication(NodePlan node) throws IOException, Rejected, InterruptedException {
         return replication(node, QUICK);
     }
@@ -103,7 +103,8 @@ public final class NodeApiClient implements AutoCloseable {
         return ReplicationReport.of(get(node, "/v1/replication", deadline));
     }
 
-    /// The same for several nodes, queried concurrently. Nodes that time out or return an error are omitted.
+    /// Queries several nodes concurrently for their replication state. Omits nodes that time out or return an
+    /// error.
     public Map<NodePlan, ReplicationReport> replication(Collection<NodePlan> nodes, Duration deadline)
             throws InterruptedException {
         var reported = new ConcurrentHashMap<NodePlan, ReplicationReport>();
@@ -115,8 +116,8 @@ public final class NodeApiClient implements AutoCloseable {
         return reported;
     }
 
-    /// `GET /v1/access`: rejected unless this user is authorized for that action on the cluster. A node that cannot
-    /// decide yet counts as not responding.
+    /// Throws `Rejected` unless the user is authorized for the action on the cluster (`GET /v1/access`). Throws
+    /// `IOException` if the node cannot decide yet.
     public void requireAccess(NodePlan node, Credentials user, Action action)
             throws IOException, Rejected, InterruptedException {
         var path = "/v1/access?action=" + action.name().toLowerCase(Locale.ROOT);
@@ -129,7 +130,7 @@ public final class NodeApiClient implements AutoCloseable {
         }
     }
 
-    /// `GET /v1/log/checksum`: a checksum over the log's bytes in `[from, to)`.
+    /// Returns a checksum of the log's bytes in `[from, to)` (`GET /v1/log/checksum`).
     public String checksum(NodePlan node, String brokerName, long from, long to)
             throws IOException, InterruptedException {
         var path = "/v1/log/checksum?group=" + URLEncoder.encode(brokerName, StandardCharsets.UTF_8) + "&from=" + from
@@ -142,14 +143,15 @@ public final class NodeApiClient implements AutoCloseable {
         }
     }
 
-    /// `GET /v1/log/unserved`: messages from `from` on that a node without a leader has and does not serve.
+    /// Returns the messages from position `from` on that a leaderless node stores but does not serve (`GET
+    /// /v1/log/unserved`).
     public UnservedRange unserved(NodePlan node, String brokerName, long from, Duration deadline)
             throws IOException, Rejected, InterruptedException {
         var path = "/v1/log/unserved?group=" + URLEncoder.encode(brokerName, StandardCharsets.UTF_8) + "&from=" + from;
         return AnswerJson.read(get(node, path, deadline), UnservedRange.class);
     }
 
-    /// `POST /v1/promote`: makes the node the shard's leader.
+    /// Promotes the node to the shard's leader (`POST /v1/promote`).
     public Promotion promote(NodePlan node, String brokerName, boolean acceptDataLoss, Duration deadline)
             throws IOException, Rejected, InterruptedException {
         var answer = post(node, "/v1/promote", Map.of("group", brokerName, "acceptDataLoss", acceptDataLoss), deadline);
@@ -172,7 +174,7 @@ public final class NodeApiClient implements AutoCloseable {
         throw new Rejected(answer.status(), why.detail(), why.hint());
     }
 
-    /// `GET /metrics`, in the text format of Prometheus.
+    /// Returns the node's metrics in the Prometheus text format (`GET /metrics`).
     public String metrics(NodePlan node) throws IOException, InterruptedException {
         return client.get(uri(node, "/metrics"), METRICS_WITHIN).served().text();
     }

@@ -18,8 +18,8 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
     private static final String MAIN = "io.trijet.server.Main";
     private static final String ARGUMENTS = "trijet.node.arguments";
     private static final String OPTIONS = "TRIJET_NODE_OPTIONS";
-    /// For a node. All other collectors are turned off: the environment may name one for all Java programs, and a
-    /// JVM does not start with two.
+    /// The default JVM options of a node. They disable all other garbage collectors, because the environment may
+    /// select one for all Java programs, and a JVM does not start with two.
     private static final List<String> USUAL = List.of(
             "-XX:-UseG1GC",
             "-XX:-UseParallelGC",
@@ -39,17 +39,19 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
                 .with(Optional.ofNullable(System.getenv(OPTIONS)).orElse(""));
     }
 
-    /// For commands of the test harness: the launcher's file is named in `trijet.harness.arguments`.
+    /// Returns the JVM command for harness programs. The property `trijet.harness.arguments` names the launcher's
+    /// argument file.
     public static NodeCommand ofHarness() {
         return of("trijet.harness.arguments", List.of());
     }
 
-    /// For the operator's commands, which this process has on its own class path.
+    /// Returns the JVM command for the operator's tools, which are also on this process's class path.
     public static NodeCommand ofTools() {
         return of("trijet.tools.arguments", USUAL);
     }
 
-    /// `usual`: additional JVM options, used if no argument file is named.
+    /// Returns a command that uses the argument file named by `property` or, if that is unset, this JVM's class
+    /// path and the options `usual`.
     private static NodeCommand of(String property, List<String> usual) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var file = System.getProperty(property);
@@ -61,14 +63,14 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return new NodeCommand(java, arguments);
     }
 
-    /// The same command with further space-separated options, which override the earlier ones.
+    /// Returns this command with additional space-separated options, which override the earlier ones.
     NodeCommand with(String options) {
         var all = new ArrayList<>(jvmArguments);
         for (var option : options.split("\\s+", -1)) if (!option.isEmpty()) all.add(option);
         return new NodeCommand(java, all);
     }
 
-    /// A node's heap size, as given in its JVM options.
+    /// Returns a node's heap size, as given in its JVM options.
     public String heap() {
         return arguments()
                 .filter(argument -> argument.startsWith("-Xmx"))
@@ -90,12 +92,12 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         }
     }
 
-    /// The whole command line of the server with these arguments.
+    /// Returns the full command line that runs the server with the given arguments.
     public List<String> line(String... arguments) {
         return program(MAIN, List.of(arguments));
     }
 
-    /// The same of another class with a `main`.
+    /// Returns the full command line that runs the given main class.
     public List<String> program(String main, List<String> arguments) {
         if (!Files.isExecutable(java)) throw new IllegalStateException("java not found at " + java);
         var line = new ArrayList<String>();

@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 
 /// The configuration file of one node of a plan, as `trijet server -c` reads it.
 final class NodeConfigFile {
-    /// Small enough that three nodes start at once on a laptop's disk.
+    /// The segment size, small enough for three nodes to start at once on a laptop's disk.
     private static final String SEGMENT_SIZE = "64MiB";
     private static final String CACHE_BYTES = "64MiB";
 
     private NodeConfigFile() {}
 
-    /// `members`: as this node reaches them. What `own` says replaces what everyone has, or comes last; a key such as
-    /// `zone@n2` is for that node only.
+    /// Returns the file's text. `members` lists the addresses at which this node reaches the members. The settings
+    /// in `own` override or follow the defaults; a key such as `zone@n2` applies only to that node.
     static String text(
             ClusterPlan plan, NodePlan node, String members, ClusterDirectory.Keys keys, Map<String, String> own) {
         var settings = new LinkedHashMap<String, Object>();

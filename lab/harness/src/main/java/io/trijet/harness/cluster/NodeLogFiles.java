@@ -17,7 +17,7 @@ public final class NodeLogFiles {
 
     private NodeLogFiles() {}
 
-    /// The directories of a node's shards, in their order.
+    /// Returns the directories of a node's shards, sorted by name.
     public static List<Path> shards(NodePlan node) throws IOException {
         try (var files = Files.list(node.data())) {
             return files.filter(file -> file.getFileName().toString().startsWith("group-"))
@@ -30,7 +30,7 @@ public final class NodeLogFiles {
         return file.toString().matches(".*/log/[0-9]{20}");
     }
 
-    /// Those in which something is written, oldest first.
+    /// Returns the shard's non-empty segments, oldest first.
     public static List<Path> segments(Path shard) throws IOException {
         try (var files = Files.list(shard.resolve("log"))) {
             var segments = files.filter(NodeLogFiles::isSegment).sorted().toList();
@@ -40,7 +40,7 @@ public final class NodeLogFiles {
         }
     }
 
-    /// Up to the last byte that is not zero.
+    /// Returns the file's length without its trailing zeros.
     public static long usedBytes(Path file) throws IOException {
         long used = 0;
         try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -57,7 +57,7 @@ public final class NodeLogFiles {
         return used;
     }
 
-    /// Changes one bit.
+    /// Flips the lowest bit of the byte at offset `at`.
     public static void flip(Path file, long at) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             var one = ByteBuffer.allocate(1);

@@ -28,7 +28,7 @@ public record NodePlan(
         shards = List.copyOf(shards);
     }
 
-    /// Where all nodes of a cluster on this machine are.
+    /// The loopback address on which the nodes of a local cluster listen.
     public static final String HOST = "127.0.0.1";
 
     NodePlan on(String other) {
@@ -55,7 +55,8 @@ public record NodePlan(
         return host + ":" + http;
     }
 
-    /// The whole lines among the last bytes of its log; none if it has no log yet.
+    /// Returns the complete lines in the last `bytes` bytes of the node's log file; empty if the file does not
+    /// exist.
     public List<String> lastLogLines(int bytes) throws IOException {
         if (!Files.exists(logFile)) return List.of();
         try (var log = Files.newByteChannel(logFile)) {
@@ -68,7 +69,7 @@ public record NodePlan(
         }
     }
 
-    /// Port to what it is for, in the order people look for them.
+    /// Returns the node's ports with the purpose of each, in display order.
     public Map<Integer, String> ports() {
         var ports = new LinkedHashMap<Integer, String>();
         for (int port : shards) ports.put(port, "broker of " + name);

@@ -25,7 +25,7 @@ public final class NodeProcess {
     private volatile boolean wasReported;
     private volatile boolean wasPutDown;
 
-    /// State of the child process. `CRASHED`: it ended and nobody here asked it to.
+    /// The state of the child process. `CRASHED` means that it exited without being stopped or killed on request.
     public enum State {
         RUNNING,
         PAUSED,
@@ -38,7 +38,7 @@ public final class NodeProcess {
         this.process = process;
     }
 
-    /// Starts the node with its configuration file. It is not ready yet: see `awaitReady`.
+    /// Starts the node with its configuration file, without waiting for it; see `awaitReady`.
     public static NodeProcess start(NodePlan plan, NodeCommand command) throws ClusterException {
         FreePorts.requireFree(plan);
         var line = command.line("server", "-c", plan.configFile().toString(), "--stop-with-parent");
@@ -76,12 +76,12 @@ public final class NodeProcess {
         return wasReported ? State.STOPPED : State.CRASHED;
     }
 
-    /// True if it hung and its watchdog killed it.
+    /// Returns whether the watchdog killed the process because it hung.
     public boolean wasPutDown() {
         return wasPutDown;
     }
 
-    /// The exit code of a child that ended.
+    /// Returns the exit code. The process must have exited.
     public int exitCode() {
         return process.exitValue();
     }
@@ -90,17 +90,17 @@ public final class NodeProcess {
         return process.isAlive();
     }
 
-    /// Processor time of the process so far; 0 if it has ended.
+    /// Returns the CPU time that the process has used, or 0 if it has exited.
     long cpuNanos() {
         return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
     }
 
-    /// Waits until the node lets clients in, for as long as it moves.
+    /// Waits until the node accepts clients. Throws if it exits or stops making progress.
     public void awaitReady(NodeApiClient http) throws ClusterException, InterruptedException {
         new StartWait(_ -> this, _ -> false, http, Patience.usual()).untilServing(List.of(plan));
     }
 
-    /// The error for a process that exited before it was ready.
+    /// Returns the error for a process that exited before it was ready.
     ClusterException endedWhileStarting() {
         return new ClusterException(
                 "node " + plan.name() + " exited with code " + exitCode() + " during startup: " + lastLogLines(),
@@ -115,33 +115,33 @@ public final class NodeProcess {
         }
     }
 
-    /// SIGKILL: the crash.
+    /// Sends SIGKILL to simulate a crash.
     public void kill() throws InterruptedException {
         wasReported = true;
         process.destroyForcibly();
         awaitEnd(SIGNAL_WITHIN);
     }
 
-    /// SIGKILL by somebody who watches over it, not by somebody who wants it gone: it counts as crashed.
+    /// Sends SIGKILL on behalf of the watchdog. Unlike `kill`, this leaves the process in state `CRASHED`.
     public void putDown() throws InterruptedException {
         wasPutDown = true;
         process.destroyForcibly();
         awaitEnd(SIGNAL_WITHIN);
     }
 
-    /// SIGSTOP: the hang. Sockets stay open, nothing answers.
+    /// Sends SIGSTOP to simulate a hang: the node's sockets stay open, but it does not respond.
     public void pause() throws ClusterException, InterruptedException {
         signal("STOP");
         isPaused = true;
     }
 
-    /// SIGCONT: ends a pause.
+    /// Sends SIGCONT to end a pause.
     public void resume() throws ClusterException, InterruptedException {
         signal("CONT");
         isPaused = false;
     }
 
-    /// SIGTERM: the node drains and leaves. False if it had to be killed because it did not within `patience`.
+    /// Sends SIGTERM and waits for the node to drain and exit. On timeout, kills it and returns false.
     public boolean stop(Duration patience) throws ClusterException, InterruptedException {
         askToStop();
         if (awaitEnd(patience)) return true;
@@ -149,17 +149,17 @@ public final class NodeProcess {
         return false;
     }
 
-    /// Waits for the process to end, however long it lives.
+    /// Waits for the process to exit, without a timeout.
     public void awaitEnd() throws InterruptedException {
         process.waitFor();
     }
 
-    /// False if the process still lives after `patience`.
+    /// Waits for the process to exit. Returns false on timeout.
     public boolean awaitEnd(Duration patience) throws InterruptedException {
         return process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// Asks the node to leave, without waiting.
+    /// Sends SIGTERM without waiting for the node to exit.
     public void askToStop() throws ClusterException, InterruptedException {
         wasReported = true;
         if (isPaused && process.isAlive()) resume();
@@ -171,7 +171,7 @@ public final class NodeProcess {
             throw new ClusterException("node " + plan.name() + " is not running", "start it first");
         }
         try {
-            // The shell's own: small containers have no program of this name.
+            // Use the shell's built-in `kill`, because minimal containers lack the program.
             var kill = ShortProcess.run(List.of("sh", "-c", "kill -" + name + " " + pid()), SIGNAL_WITHIN);
             if (!kill.isDone())
                 throw new ClusterException("SIG" + name + " did not reach node " + plan.name(), "try again");

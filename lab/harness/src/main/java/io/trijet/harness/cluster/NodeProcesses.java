@@ -24,7 +24,7 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
     private final NodeApiClient http = new NodeApiClient();
     private final Map<String, NodeProcess> processes = new ConcurrentSkipListMap<>();
 
-    /// `isWatched`: whether a watchdog may kill it if it hangs.
+    /// Creates an empty set of processes. `isWatched` selects those that a watchdog may kill if they hang.
     public NodeProcesses(NodeCommand command, Predicate<NodeProcess> isWatched) {
         this.command = command;
         this.isWatched = isWatched;
@@ -34,30 +34,30 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
         return command;
     }
 
-    /// To ask the nodes.
+    /// Returns the client for the nodes' HTTP API.
     public NodeApiClient http() {
         return http;
     }
 
-    /// Starts a node. It is not ready yet.
+    /// Starts a node without waiting until it is ready.
     public NodeProcess launch(NodePlan node) throws ClusterException {
         var process = NodeProcess.start(node, command);
         processes.put(node.name(), process);
         return process;
     }
 
-    /// The same once the process before it has left its ports.
+    /// Starts a node once its previous process has released its ports.
     public NodeProcess relaunch(NodePlan node) throws ClusterException, InterruptedException {
         FreePorts.awaitFree(node, LEAVES_WITHIN);
         return launch(node);
     }
 
-    /// The node's last process, alive or not; empty if it was never started.
+    /// Returns the node's latest process, which may have exited; empty if the node was never started.
     public Optional<NodeProcess> find(NodePlan node) {
         return Optional.ofNullable(processes.get(node.name()));
     }
 
-    /// The same of one that was started.
+    /// Returns the node's latest process. Throws if the node was never started.
     public NodeProcess get(NodePlan node) {
         return find(node).orElseThrow(() -> new IllegalArgumentException(node.name() + " was never started"));
     }
@@ -66,12 +66,12 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
         return processes.values();
     }
 
-    /// To wait for nodes that start. `isReplaced`: somebody starts a node again whose process has ended.
+    /// Returns a `StartWait` for these nodes. `isReplaced` tests whether an exited process will be restarted.
     public StartWait starts(Predicate<NodeProcess> isReplaced, Patience patience) {
         return new StartWait(this::get, isReplaced, http, patience);
     }
 
-    /// What the node says of its shards; empty if it does not answer.
+    /// Returns the node's replication report; empty if the node does not respond.
     public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
         if (find(node)
                 .filter(process -> process.state() == NodeProcess.State.RUNNING)
@@ -108,7 +108,7 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
         for (var process : processes.values()) if (process.isAlive()) process.kill();
     }
 
-    /// Nobody is asked any more. The processes stay as they are.
+    /// Closes the HTTP client. Does not stop the processes.
     @Override
     public void close() {
         http.close();

@@ -14,14 +14,14 @@ import java.time.Duration;
 ///
 /// `topic` has a queue 0 on the broker name `broker`. The connection waits at most `patience`.
 public record PlainSend(String topic, String broker, Duration patience) {
-    /// The node's answer.
+    /// Sends the message to the node at `address`, and returns its response.
     public Frame to(String address, byte[] body) throws IOException {
         try (var client = OwnCredentials.connect(Address.parse(address), patience)) {
             return client.ask(RequestCode.SEND_MESSAGE_V2, fields(), MemorySegment.ofArray(body));
         }
     }
 
-    /// The short names of `SendMessageRequestHeaderV2`.
+    /// Returns the request's header fields, under the one-letter names of `SendMessageRequestHeaderV2`.
     public Fields fields() {
         return Fields.builder()
                 .add("a", "trijet-plain-send")

@@ -12,21 +12,23 @@ import java.util.Random;
 ///
 /// Blocks begin at multiples of their size, and the owner of a block listens on its last port.
 public record PortBlock(int first, ServerSocket socket) implements AutoCloseable {
-    /// All but the last may be used.
+    /// The number of ports in a block. The last one is reserved for marking the block as claimed.
     public static final int SIZE = 210;
 
-    /// Where blocks lie: above the customary ports of servers, below those that Linux gives to outgoing connections.
+    /// The first port of the first block. Blocks lie above the usual server ports and below Linux's ephemeral
+    /// ports.
     private static final int FIRST = 20_000;
 
     private static final int COUNT = 60;
     private static final int TRIES = 50;
 
-    /// One of which no port is in use.
+    /// Claims a random block whose ports are all free.
     public static PortBlock claim() throws ClusterException {
         return claimOutside(0);
     }
 
-    /// The same, and none of the `SIZE` ports from `taken` on, which nobody may listen on yet.
+    /// Claims a free block that does not overlap the `SIZE` ports from `taken` on, which may be reserved but not
+    /// bound yet.
     public static PortBlock claimOutside(int taken) throws ClusterException {
         var random = new Random();
         for (int i = 1; ; i++) {

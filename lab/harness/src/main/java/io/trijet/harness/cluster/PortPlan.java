@@ -8,18 +8,18 @@ import java.util.stream.IntStream;
 /// older clients use by default. `isDense`: the ports are consecutive, in a `PortBlock`.
 public record PortPlan(
         int lab, int firstHttp, int firstNamesrv, int firstGrpc, int firstMember, int firstBroker, boolean isDense) {
-    /// In a block, behind the ports of all shards.
+    /// The offset of the first gRPC port in a block, after the ports of all shards.
     private static final int GRPC_IN_BLOCK = PortBlock.SIZE - 10;
 
     private static final int NODE_STEP = 10;
     private static final int SHARD_STEP = 100;
 
-    /// RocketMQ's customary ports, and 8070 for the lab.
+    /// Returns RocketMQ's default ports, with 8070 for the lab.
     public static PortPlan standard() {
         return new PortPlan(8070, 8071, 9876, 8081, 10_912, 10_911, false);
     }
 
-    /// Within a `PortBlock`, for a second cluster on the same machine.
+    /// Returns ports within the `PortBlock` that starts at `first`, for an additional cluster on the same machine.
     public static PortPlan startingAt(int first) {
         if (first < 1024 || first > 65_535 - PortBlock.SIZE) {
             throw new IllegalArgumentException(
@@ -44,7 +44,7 @@ public record PortPlan(
         return firstMember + node * (isDense ? 1 : NODE_STEP);
     }
 
-    /// Where clients reach the shards of one node, in the order of their numbers, however many nodes there are.
+    /// Returns the client ports of a node's shards, in shard order. They do not depend on the number of nodes.
     public List<Integer> shards(int node, int shardCount) {
         return IntStream.range(0, shardCount)
                 .map(shard -> isDense
@@ -54,7 +54,8 @@ public record PortPlan(
                 .toList();
     }
 
-    /// Always two ports for clients, then the two VIP channels of the next two.
+    /// Returns the client port with the given index in a block. Pairs of client ports alternate with the VIP
+    /// channel ports of the next pair.
     private int dense(int number) {
         return firstBroker + number / 2 * 4 + number % 2;
     }

@@ -15,7 +15,8 @@ public final class QuickCompiler {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().contains(OPTION);
     }
 
-    /// Empty unless this process has the restriction.
+    /// Returns the JVM option that restricts a child to the quick (C1) compiler, or no option if this JVM is
+    /// unrestricted.
     public static List<String> inheritedOptions() {
         return isChosen() ? List.of(OPTION) : List.of();
     }

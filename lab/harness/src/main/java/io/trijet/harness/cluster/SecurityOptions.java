@@ -21,7 +21,7 @@ public final class SecurityOptions {
         return users || tls;
     }
 
-    /// The files of temporary clusters, which are deleted with this.
+    /// The security files of temporary clusters. Closing deletes them.
     public record Temporary(ClusterSecurity security, CleanUp cleanUp) implements AutoCloseable {
         @Override
         public void close() {
@@ -29,7 +29,8 @@ public final class SecurityOptions {
         }
     }
 
-    /// Makes them below that directory. From here on this process is the clusters' first user.
+    /// Creates the security files in a new subdirectory of `below`. From then on, this process authenticates as the
+    /// clusters' first user.
     public Temporary open(Path below) throws ClusterException, InterruptedException {
         var place = TemporaryCluster.place(below, "trijet-security-");
         var cleanUp = CleanUp.of("remove-security", () -> remove(place));

@@ -14,7 +14,7 @@ public final class ServerProfile {
 
     public static final Map<String, String> SETTINGS = Map.of("loops", Integer.toString(LOOP_COUNT));
 
-    /// The launcher's options for such a server.
+    /// The JVM options that the launcher chooses on a server with 8 processors and 16 GiB.
     public static final List<String> JVM_OPTIONS = List.of(
             "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50", "-XX:MaxDirectMemorySize=4g", "-Xmx2g");
 
@@ -24,7 +24,7 @@ public final class ServerProfile {
         return command.with(String.join(" ", JVM_OPTIONS));
     }
 
-    /// Throws unless the threads of this started node show those loops and that collector.
+    /// Throws unless the running node's thread names show four event loops and G1.
     public static void require(NodeProcess node) throws ClusterException, IOException {
         List<String> names;
         try (var threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {
@@ -40,7 +40,7 @@ public final class ServerProfile {
                 "check that no environment variable overrides them");
     }
 
-    /// Empty for a thread that has ended.
+    /// Returns a thread's name from `/proc`, or an empty string if the thread has exited.
     private static String name(Path thread) {
         try {
             return Files.readString(thread.resolve("comm")).strip();

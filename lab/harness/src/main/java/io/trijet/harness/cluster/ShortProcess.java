@@ -14,8 +14,8 @@ public record ShortProcess(boolean isDone, String said) {
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
     private static final long LOOK_MILLIS = 200;
 
-    /// `isDone`: it ended by itself, with code 0. `patience`: how long it may do nothing; on a busy machine work takes
-    /// longer.
+    /// Runs a command; the result's `isDone` is true if it exited with code 0. The timeout limits only the time
+    /// without CPU use, because work takes longer on a busy machine.
     public static ShortProcess run(List<String> line, Duration patience) throws IOException, InterruptedException {
         var process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -24,7 +24,7 @@ public record ShortProcess(boolean isDone, String said) {
         try {
             boolean ended = awaitEnd(process, patience);
             if (!ended) process.destroyForcibly();
-            // Its own children may live on and hold the pipe.
+            // The wait is bounded, because the process's children may outlive it and keep the pipe open.
             listener.join(LAST_WORDS);
             var said = heard.toString(StandardCharsets.UTF_8).strip();
             if (ended) return new ShortProcess(process.exitValue() == 0, said);
@@ -58,7 +58,7 @@ public record ShortProcess(boolean isDone, String said) {
         try {
             said.transferTo(heard);
         } catch (IOException e) {
-            // The process was killed: what it said before is there.
+            // The process was killed; its output so far has been captured.
         }
     }
 }

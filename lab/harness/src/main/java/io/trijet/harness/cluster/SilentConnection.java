@@ -18,7 +18,7 @@ public final class SilentConnection implements Closeable {
         this.channel = channel;
     }
 
-    /// `patience` is for connecting.
+    /// Connects to `address` within the given timeout.
     public static SilentConnection open(Address address, Duration patience) throws IOException {
         var channel = SocketChannel.open();
         try {
@@ -32,16 +32,17 @@ public final class SilentConnection implements Closeable {
         }
     }
 
-    /// Bytes that make no request. Who was turned away already says them to nobody.
+    /// Writes bytes that do not form a complete request. Ignores the error if the node has closed the connection.
     public void say(byte[] bytes) {
         try {
             channel.write(ByteBuffer.wrap(bytes));
         } catch (IOException e) {
-            // `stands` reports it.
+            // The caller detects a closed connection with `stands`.
         }
     }
 
-    /// Whether the node has not closed it. A node says nothing unasked: the end is the only thing that can be read.
+    /// Returns whether the connection is still open. A node sends nothing unsolicited, so a read can only find the
+    /// end of the stream.
     public boolean stands() {
         try {
             return channel.read(ByteBuffer.allocate(1)) >= 0;

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 public final class StartLine implements Consumer<String>, AutoCloseable {
     private static final int WIDTH = 79;
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
-    /// Ends with the cursor at the beginning: what others write there replaces it.
+    /// The format that rewrites the current line. It leaves the cursor at the start, so that other output
+    /// overwrites the line.
     private static final String RENEWED = "\r\033[K%s\r";
 
     private final PrintStream err;
@@ -25,7 +26,7 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
         this.isTerminal = isTerminal;
     }
 
-    /// Of this process.
+    /// Returns a progress line on this process's standard error.
     public static StartLine onError() {
         return new StartLine(System.err, Output.isTerminal());
     }
@@ -44,7 +45,7 @@ public final class StartLine implements Consumer<String>, AutoCloseable {
         err.flush();
     }
 
-    /// A longer line would break, and what is broken cannot be renewed.
+    /// Truncates a line to `WIDTH`, because a line that wraps cannot be rewritten.
     static String cut(String line) {
         return line.length() <= WIDTH ? line : line.substring(0, WIDTH - 1) + "…";
     }

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 ///
 /// `marks` is each node's state when it last advanced, `latest` its current state.
 public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, long movedNanos) {
-    /// Processor time that counts as work. A node that only idles needs more than a minute for it.
+    /// The CPU time that counts as progress. An idle node takes more than a minute to use this much.
     private static final long WORK_NANOS = Duration.ofSeconds(1).toNanos();
-    /// Shorter pauses are not worth a word.
+    /// The shortest stall that the progress text mentions.
     private static final Duration NOTED = Duration.ofSeconds(15);
 
     /// One observation of a starting node. `waitsFor` is the reason it gives for not being ready; empty if it is
@@ -32,7 +32,7 @@ public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, l
                     || (logEnds.isEmpty() && cpuNanos - before.cpuNanos >= WORK_NANOS);
         }
 
-        /// Some reasons count the seconds.
+        /// Removes digits, because some reasons include the elapsed seconds.
         private static String withoutNumbers(String words) {
             return words.replaceAll("[0-9]+", "");
         }
@@ -43,31 +43,31 @@ public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, l
         latest = Map.copyOf(latest);
     }
 
-    /// Before the first look.
+    /// Returns the initial state, without observations.
     static StartProgress begun(long nowNanos) {
         return new StartProgress(Map.of(), Map.of(), nowNanos);
     }
 
-    /// After one more look at all nodes, by name.
+    /// Returns the state after another observation of all nodes. `signs` is keyed by node name.
     StartProgress next(Map<String, Sign> signs, long nowNanos) {
         var next = new TreeMap<String, Sign>();
         boolean hasMoved = false;
         for (var entry : signs.entrySet()) {
             var mark = marks.get(entry.getKey());
             boolean isFurther = mark == null || entry.getValue().isFurtherThan(mark);
-            // The old mark stays until then, so that slow work adds up.
+            // Keep the old mark until the node advances, so that small amounts of CPU time add up.
             next.put(entry.getKey(), isFurther ? entry.getValue() : mark);
             hasMoved |= isFurther;
         }
         return new StartProgress(next, signs, hasMoved ? nowNanos : movedNanos);
     }
 
-    /// For how long no node has moved.
+    /// Returns the time since any node last made progress.
     Duration standstill(long nowNanos) {
         return Duration.ofNanos(nowNanos - movedNanos);
     }
 
-    /// What is waited for, for people: nodes that wait for the same stand together.
+    /// Describes what the nodes are waiting for, grouping nodes with the same reason.
     String words(long nowNanos) {
         var nodes = latest.entrySet().stream()
                 .collect(Collectors.groupingBy(

@@ -32,10 +32,10 @@ public final class StartWait {
     private final NodeApiClient http;
     private final Patience patience;
 
-    /// How long to wait without progress; without `standstill`, only a node's exit ends the wait. `reported` receives
-    /// once a second what is being waited for.
+    /// The policy for a wait. `standstill` is the longest time without progress; if it is empty, only a node's exit
+    /// aborts the wait. `told` receives a progress message once a second.
     public record Patience(Optional<Duration> standstill, Consumer<String> told) {
-        /// Of commands and tests that nobody watches.
+        /// Returns the policy for unattended commands and tests: the default timeout, and no progress messages.
         public static Patience usual() {
             return reporting(_ -> {});
         }
@@ -44,14 +44,14 @@ public final class StartWait {
             return new Patience(Optional.of(STANDSTILL), reported);
         }
 
-        /// Of a person who can end it.
+        /// Returns a policy without a timeout, for an interactive user who can cancel the wait.
         public static Patience endless(Consumer<String> reported) {
             return new Patience(Optional.empty(), reported);
         }
     }
 
-    /// `processes` gives the present process of a node. `isReplaced`: somebody starts a node again whose process
-    /// has ended.
+    /// Creates a waiter. `processes` returns a node's current process, and `isReplaced` tests whether an exited
+    /// process will be restarted.
     StartWait(
             Function<NodePlan, NodeProcess> processes,
             Predicate<NodeProcess> isReplaced,
@@ -63,7 +63,7 @@ public final class StartWait {
         this.patience = patience;
     }
 
-    /// Waits until each node has started and lets clients in. Throws if one ends, or if nothing moves any more.
+    /// Waits until every node accepts clients. Throws if a node exits, or if progress stops.
     public void untilServing(List<NodePlan> nodes) throws ClusterException, InterruptedException {
         var waiting = new ArrayList<>(nodes);
         var given = until(nodes, () -> {
@@ -85,7 +85,8 @@ public final class StartWait {
         return false;
     }
 
-    /// Waits until that is so. If it is given up: what was waited for. Nodes may end meanwhile.
+    /// Waits until `condition` holds, even if nodes exit meanwhile. Returns empty on success; on timeout, describes
+    /// what the nodes were waiting for.
     public <E extends Exception> Optional<String> until(List<NodePlan> nodes, Call<Boolean, E> condition)
             throws E, InterruptedException {
         long began = System.nanoTime();
@@ -105,7 +106,8 @@ public final class StartWait {
         return Optional.empty();
     }
 
-    /// Under load logs grow without end, whatever becomes of a start.
+    /// Returns whether the wait has timed out. The total time is limited too, because under load the logs keep
+    /// growing even if a start is stuck.
     private boolean isOver(Duration standstill, Duration waited) {
         return patience.standstill()
                 .filter(max -> standstill.compareTo(max) > 0 || waited.compareTo(LONGEST) > 0)
@@ -125,7 +127,7 @@ public final class StartWait {
         return new Sign(process.pid(), waitsFor(node), logEnds(node), process.cpuNanos());
     }
 
-    /// The first of the node's own reasons, without what to do about it.
+    /// Returns the node's first reason for not being ready, without the suggested remedy; empty if it is ready.
     private String waitsFor(NodePlan node) throws InterruptedException {
         try {
             http.get(node, "/health/ready", ANSWERS_WITHIN);

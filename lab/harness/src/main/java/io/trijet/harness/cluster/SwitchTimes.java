@@ -14,12 +14,12 @@ import java.util.TreeMap;
 ///
 /// - `detected`: the first node noticed that its leader was gone.
 /// - `elected`: the new leader was elected.
-/// - `safe`: the first record of its term became safe; from then on it acknowledges.
+/// - `safe`: the first record of its term was committed; from then on it acknowledges.
 /// - `routed`: the last of the other responding nodes learned the new leader.
 public record SwitchTimes(Map<Step, Long> millis) {
     public static final SwitchTimes NONE = new SwitchTimes(Map.of());
 
-    /// Steps of a switch in the order in which they follow, each with the name of the phase that it ends.
+    /// The steps of a leader change, in order, each with the name of the phase that it ends.
     enum Step {
         DETECTED("detectMillis"),
         ELECTED("electMillis"),
@@ -33,10 +33,10 @@ public record SwitchTimes(Map<Step, Long> millis) {
         }
     }
 
-    /// One node's own account of one shard.
+    /// One node's report on one shard.
     public record Account(String node, ShardReport shard) {}
 
-    /// Change of leader to be timed: away from `from`, to the leader of `term`, not before `sinceMillis`.
+    /// The leader change to time: from the node `from` to the leader of `term`, starting at `sinceMillis` or later.
     public record Switch(String from, long term, long sinceMillis) {}
 
     /// Merges in the nodes' current reports. Nodes drop old changes, so an earlier reading may have more.
@@ -44,7 +44,7 @@ public record SwitchTimes(Map<Step, Long> millis) {
         var times = new TreeMap<>(millis);
         for (var account : accounts) for (var change : account.shard().changes()) note(times, wanted, change);
         for (var account : accounts) {
-            // The node that failed follows when it is back, which is no part of the outage.
+            // The failed node becomes a follower only when it returns, which is not part of the outage.
             boolean isFailed = account.node().equals(wanted.from());
             if (!isFailed) noteRoute(times, wanted, account.shard().changes());
         }
@@ -59,7 +59,8 @@ public record SwitchTimes(Map<Step, Long> millis) {
         if (change.is("safe", wanted.term())) times.put(Step.SAFE, at);
     }
 
-    /// One that missed the new leader too, or began anew, follows once more: that is no part of this switch.
+    /// Records when a node first followed the new leader. A node that loses that leader too, or restarts, follows
+    /// again; that is not part of this change.
     private static void noteRoute(Map<Step, Long> times, Switch wanted, List<Change> changes) {
         long electedMillis = times.getOrDefault(Step.ELECTED, Long.MAX_VALUE);
         for (var change : changes) {
@@ -75,8 +76,8 @@ public record SwitchTimes(Map<Step, Long> millis) {
         return at == null ? OptionalLong.empty() : OptionalLong.of(at);
     }
 
-    /// How long each phase took, in the order in which they follow: each from the end of the one before it that
-    /// was seen, the first from `faultMillis` if that is known.
+    /// Returns the duration of each phase, in order. A phase starts at the end of the previous observed one; the
+    /// first starts at `faultMillis`, if present.
     public Map<String, Long> phases(OptionalLong faultMillis) {
         var phases = new LinkedHashMap<String, Long>();
         var begin = faultMillis;

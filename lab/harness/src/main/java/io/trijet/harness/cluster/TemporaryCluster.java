@@ -41,8 +41,8 @@ public final class TemporaryCluster implements AutoCloseable {
         return ClusterPlan.of(shape, place, PortPlan.startingAt(ports.first())).on(hosts);
     }
 
-    /// Requested cluster: its shape, its directory, how members reach each other, the configuration keys that are other
-    /// than usual, and the nodes' addresses if they are not on loopback. The directory may hold a stopped cluster.
+    /// The options of a cluster: its shape, its directory, how members reach each other, configuration overrides,
+    /// and the nodes' hosts if they are not on loopback. The directory may hold a stopped cluster.
     public record Options(
             ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings, List<String> hosts) {
         public Options {
@@ -50,20 +50,20 @@ public final class TemporaryCluster implements AutoCloseable {
             hosts = List.copyOf(hosts);
         }
 
-        /// On loopback.
+        /// Creates options for a cluster on loopback.
         public Options(ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings) {
             this(shape, directory, ways, settings, List.of());
         }
     }
 
-    /// The usual nodes, which reach each other directly, with these keys of their configuration.
+    /// Starts a cluster with the default node command, no relays, and the given configuration overrides.
     public static TemporaryCluster start(ClusterShape shape, Path below, String prefix, Map<String, String> settings)
             throws ClusterException, InterruptedException {
         var options = new Options(shape, place(below, prefix), PeerAddresses.direct(), settings);
         return start(options, NodeCommand.ofThisProcess());
     }
 
-    /// Forms it, starts all nodes, and waits until each shard has a leader and everyone is in sync.
+    /// Formats and starts all nodes, and waits until each shard has a leader and all replicas are in sync.
     public static TemporaryCluster start(Options options, NodeCommand command)
             throws ClusterException, InterruptedException {
         var cluster = formatted(options, command);
@@ -76,7 +76,7 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// Forms it, and starts nothing.
+    /// Formats the cluster's nodes without starting them.
     public static TemporaryCluster formatted(Options options, NodeCommand command)
             throws ClusterException, InterruptedException {
         var cluster = new TemporaryCluster(PortBlock.claim(), options, command);
@@ -89,8 +89,8 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// A name for a new directory below that one. Call `create` once somebody would delete it: this process may be
-    /// ended at any time.
+    /// Returns a unique path in `below` without creating it. Register its cleanup before calling `create`, because
+    /// this process may be terminated at any time.
     public static Path place(Path below, String prefix) {
         return below.toAbsolutePath().resolve(prefix + UUID.randomUUID());
     }
@@ -126,24 +126,24 @@ public final class TemporaryCluster implements AutoCloseable {
         return processes.http();
     }
 
-    /// For callers that supervise the processes.
+    /// Returns the node processes, for callers that supervise them.
     public NodeProcesses processes() {
         return processes;
     }
 
-    /// The node's process, alive or not.
+    /// Returns the node's latest process, which may have exited.
     public NodeProcess process(NodePlan node) {
         return processes.get(node);
     }
 
-    /// Starts a node that does not run. It is not ready yet.
+    /// Starts a stopped node without waiting until it is ready.
     public synchronized void restart(NodePlan node) throws ClusterException, InterruptedException {
         requireThere();
         if (isAlive(node)) throw new IllegalStateException(node.name() + " runs");
         processes.relaunch(node);
     }
 
-    /// Kills a node, and gives it a new, empty disk in the place of its own. It is not started.
+    /// Kills a node and replaces its data directory with a newly formatted one. Does not restart the node.
     public synchronized void loseDisk(NodePlan node) throws ClusterException, InterruptedException {
         requireThere();
         if (isAlive(node)) process(node).kill();
@@ -158,7 +158,7 @@ public final class TemporaryCluster implements AutoCloseable {
         return processes.starts(_ -> false, patience);
     }
 
-    /// Starts or resumes every node that does not run, and waits until everyone is in sync.
+    /// Starts or resumes every node that is not running, and waits until all replicas are in sync.
     public void bringBack() throws ClusterException, InterruptedException {
         for (var node : plan.nodes()) {
             if (!isAlive(node)) restart(node);
@@ -175,24 +175,25 @@ public final class TemporaryCluster implements AutoCloseable {
         return processes.find(node).filter(NodeProcess::isAlive).isPresent();
     }
 
-    /// Gives so many more nodes their names, ports and places. Configuring and starting them is up to the caller.
+    /// Adds `count` nodes to the plan and returns them. The caller must configure and start them.
     public synchronized List<NodePlan> extend(int count) {
         var shape = plan.shape();
         plan = plan(new ClusterShape(shape.mode(), shape.nodes() + count, shape.shardCount(), shape.flush()), path());
         return plan.nodes().subList(shape.nodes(), shape.nodes() + count);
     }
 
-    /// Who leads now.
+    /// Returns a view of the shards' current leaders.
     public Leaders leaders() {
         return new Leaders(this);
     }
 
-    /// Who has led, by all that the nodes were asked so far.
+    /// Returns the leaders of each term, collected from all replication reports so far.
     public TermLeaders termLeaders() {
         return termLeaders;
     }
 
-    /// In the end the nodes' logs are copied into this directory, in place of what it holds.
+    /// Arranges for the nodes' log files to be copied to `target` when the cluster is removed, replacing its
+    /// contents.
     public synchronized void keepLogsIn(Path target) {
         keptLogs = Optional.of(target);
     }
@@ -208,14 +209,14 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// What the node says of its shards; empty if it does not answer.
+    /// Returns the node's replication report; empty if the node does not respond.
     public Optional<ReplicationReport> replication(NodePlan node) throws InterruptedException {
         var account = processes.replication(node);
         for (var shard : account.map(ReplicationReport::shards).orElse(List.of())) termLeaders.note(node.name(), shard);
         return account;
     }
 
-    /// Waits until each shard has a leader and everyone is in sync.
+    /// Waits until each shard has a leader and all replicas are in sync.
     public void awaitSettled() throws ClusterException, InterruptedException {
         awaitSettled(Patience.usual());
     }
@@ -227,17 +228,17 @@ public final class TemporaryCluster implements AutoCloseable {
                     "the replicas are not in sync; " + given.get(), "the nodes' logs are in " + directory.path());
     }
 
-    /// As it is now.
+    /// Returns whether each shard has a leader and all replicas are in sync.
     public boolean isSettled() throws InterruptedException {
         return SettledRule.isSettled(accounts());
     }
 
-    /// The terms of all shards, added up: it grows with every election. Empty unless all nodes answer.
+    /// Returns the sum of all shards' terms, which grows with every election; empty unless all nodes respond.
     public OptionalLong terms() throws InterruptedException {
         return accounts().isEmpty() ? OptionalLong.empty() : OptionalLong.of(termLeaders.opened());
     }
 
-    /// Empty unless all answer.
+    /// Returns the replication reports of all nodes; empty unless all respond.
     private List<ReplicationReport> accounts() throws InterruptedException {
         var accounts = new ArrayList<ReplicationReport>();
         for (var node : plan.nodes()) {
@@ -265,7 +266,7 @@ public final class TemporaryCluster implements AutoCloseable {
                 Files.deleteIfExists(directory.path());
             }
         } catch (InterruptedException e) {
-            // The nodes notice by themselves when this process is gone.
+            // The nodes exit on their own when this process exits.
             Thread.currentThread().interrupt();
         } catch (ClusterException | IOException e) {
             System.err.println("trijet: cleanup is incomplete: " + e.getMessage());

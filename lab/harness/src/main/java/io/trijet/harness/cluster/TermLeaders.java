@@ -31,17 +31,17 @@ public final class TermLeaders {
         leaders.computeIfAbsent(new Term(shard, term), _ -> new TreeSet<>()).add(node);
     }
 
-    /// True if a leader said that it had no replica to make anything safe.
+    /// Returns whether a leader ever reported that it could not commit for lack of a replica.
     public synchronized boolean wasLeaderAlone() {
         return wasLeaderAlone;
     }
 
-    /// How many terms there have been, of all broker names together: at least one for each leader.
+    /// Returns the sum of the latest terms of all broker names. Each new leader adds at least one.
     public synchronized long opened() {
         return latest.values().stream().mapToLong(term -> term).sum();
     }
 
-    /// The terms in which more than one node led, with their leaders: none, if all is well.
+    /// Returns the terms that had more than one leader, with those leaders. A correct cluster has none.
     public synchronized List<String> contested() {
         return leaders.entrySet().stream()
                 .filter(entry -> entry.getValue().size() > 1)

@@ -15,7 +15,7 @@ record BuildComparison(String commit, String command, List<Round> rounds, List<R
     /// One run of each build.
     record Round(BuildFigures present, BuildFigures earlier) {}
 
-    /// A figure of the present build divided by that of the earlier one: median, smallest and largest of the rounds.
+    /// The ratio of the current build's result to the earlier build's: median, minimum and maximum over the rounds.
     record Ratio(String figure, double median, double min, double max) {}
 
     private record Figure(String title, String format, Function<BuildFigures, OptionalDouble> value) {}
@@ -55,7 +55,7 @@ record BuildComparison(String commit, String command, List<Round> rounds, List<R
         return ratios;
     }
 
-    /// For people.
+    /// Formats the comparison as a text table.
     String toText() {
         var table = new TextTable("", "PRESENT", commit.toUpperCase(Locale.ROOT), "RATIO");
         for (var figure : FIGURES) {

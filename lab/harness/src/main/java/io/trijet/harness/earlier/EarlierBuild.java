@@ -15,7 +15,8 @@ import java.util.List;
 
 /// The sources of a commit in a separate directory, where its launcher builds them. Cached for later runs.
 public record EarlierBuild(Path directory, String commit) {
-    /// Of the checkout's repository, in the user's cache. `name` is whatever git understands.
+    /// Returns the sources of a commit in the checkout's repository, extracting them to the user's cache if needed.
+    /// `name` is any git revision.
     public static EarlierBuild of(Path checkout, String name) throws Failure, InterruptedException {
         return of(checkout, name, UserCache.directory().resolve("commits"));
     }
@@ -42,7 +43,7 @@ public record EarlierBuild(Path directory, String commit) {
                 ExitCode.USAGE, checkout + " has no commit '" + name + "'", "git log --oneline lists the commits");
     }
 
-    /// Into a directory beside it, which is renamed once it is whole.
+    /// Extracts the commit to a temporary directory, and renames that to `directory` when it is complete.
     private static void extract(Path checkout, String commit, Path cache, Path directory)
             throws Failure, InterruptedException {
         try {

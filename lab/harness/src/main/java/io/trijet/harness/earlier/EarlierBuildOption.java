@@ -36,7 +36,8 @@ public final class EarlierBuildOption {
         return commit.isPresent();
     }
 
-    /// `typed` is the whole command line after `./trijet`. Exit code 1 if a run of either build ends so.
+    /// Runs the comparison and returns the exit code, which is 1 if any run of either build exited with 1. `typed`
+    /// is the whole command line after `./trijet`.
     public int run(List<String> typed, Output output) throws Failure, InterruptedException {
         if (rounds < 1) throw new Failure(ExitCode.USAGE, "--rounds must be at least 1, was " + rounds, "--rounds 3");
         var load = withoutOwn(typed);
@@ -53,7 +54,7 @@ public final class EarlierBuildOption {
         return comparison.isWhole() ? ExitCode.DONE : ExitCode.NO;
     }
 
-    /// What both builds are asked: all but the options of this class, and the form of the answer.
+    /// Returns the arguments to pass to both builds: all except this class's options and the output format.
     static List<String> withoutOwn(List<String> typed) {
         var load = new ArrayList<String>();
         for (int i = 0; i < typed.size(); i++) {

@@ -13,7 +13,7 @@ public record DeferredMessage(SentMessage sent, Fate fate, Duration delay) {
         DELIVERED,
         /// Rolled back, or rejected on every attempt.
         WITHHELD,
-        /// Nobody said whether it is stored.
+        /// The sender does not know whether the message was stored.
         OPEN
     }
 

@@ -18,7 +18,7 @@ public final class Expectation {
         for (int i = 0; i < entries.size(); i++) {
             var entry = entries.get(i);
             byId.put(entry.id(), i);
-            // After a loss that was accepted an offset can be owed twice; the newer debt stands.
+            // After an accepted data loss, an offset can be acknowledged twice; the later entry wins.
             byPlace.computeIfAbsent(entry.queue(), queue -> new HashMap<>()).put(entry.offset(), i);
         }
     }
@@ -31,17 +31,17 @@ public final class Expectation {
         return entries.get(index);
     }
 
-    /// Which entry this message is, or -1: it was sent, but never acknowledged.
+    /// Returns the index of the message's entry, or -1 if the message was never acknowledged.
     public int indexOf(SentMessageId id) {
         return byId.getOrDefault(id, -1);
     }
 
-    /// Which entry was promised this place, or -1.
+    /// Returns the index of the entry acknowledged at this queue offset, or -1 if there is none.
     public int at(QueueName queue, long offset) {
         return byPlace.getOrDefault(queue, Map.of()).getOrDefault(offset, -1);
     }
 
-    /// All queues in which something was acknowledged.
+    /// Returns the queues that have acknowledged messages.
     public SequencedSet<QueueName> queues() {
         var queues = new LinkedHashSet<QueueName>();
         for (var entry : entries) queues.add(entry.queue());

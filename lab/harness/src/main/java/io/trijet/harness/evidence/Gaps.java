@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 public final class Gaps {
     private Gaps() {}
 
-    /// Of acknowledgements.
+    /// Returns the longest time without an acknowledgement in the given interval.
     public static long longestMillis(Collection<SentMessage> sent, long fromNanos, long toNanos) {
         var at = sent.stream()
                 .filter(SentMessage::isAcknowledged)
@@ -18,7 +18,8 @@ public final class Gaps {
         return longestMillis(at, fromNanos, toNanos);
     }
 
-    /// Within `[fromNanos, toNanos]`, whose ends count as if something had happened there. Times in any order.
+    /// Returns the longest gap between events in `[fromNanos, toNanos]`. Both bounds count as events, and `atNanos`
+    /// need not be sorted.
     public static long longestMillis(long[] atNanos, long fromNanos, long toNanos) {
         var sorted = atNanos.clone();
         Arrays.sort(sorted);

@@ -32,13 +32,14 @@ public final class MessageBody {
         return bytes;
     }
 
-    /// True if the lab sent this, whatever became of it since. Others may use the topic too.
+    /// Returns whether the body starts with the lab's prefix, even if the rest is corrupt. Other producers may
+    /// share the topic.
     public static boolean isOurs(byte[] bytes) {
         var magic = MAGIC.getBytes(StandardCharsets.US_ASCII);
         return bytes.length >= magic.length && Arrays.mismatch(bytes, 0, magic.length, magic, 0, magic.length) < 0;
     }
 
-    /// Empty if these bytes are not, or no longer, what the lab sent.
+    /// Returns the message id in the body; empty if the body is corrupt or was not sent by the lab.
     public static Optional<SentMessageId> read(byte[] bytes) {
         if (bytes.length < MINIMUM_BYTES) return Optional.empty();
         var text = new String(bytes, StandardCharsets.ISO_8859_1);

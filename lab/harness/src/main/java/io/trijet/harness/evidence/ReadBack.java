@@ -45,7 +45,7 @@ public final class ReadBack implements AutoCloseable {
         void message(QueueName queue, long offset, byte[] body);
     }
 
-    /// One replica, of any product.
+    /// The addresses of one replica, which may belong to Trijet or to another broker.
     public record Replica(String name, String namesrvAddress, String brokerAddress) {
         public static Replica of(NodePlan node) {
             return new Replica(node.name(), node.namesrvAddress(), node.brokerAddress());

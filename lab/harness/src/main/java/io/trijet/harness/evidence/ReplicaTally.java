@@ -35,7 +35,7 @@ public final class ReplicaTally {
         this.isUnserved = new boolean[expectation.count()];
     }
 
-    /// The replica holds this at that place; `id` is empty if the body is not what was sent.
+    /// Records a message that the replica serves at the given offset. `id` is empty if the body is corrupt.
     public void message(QueueName queue, long offset, Optional<SentMessageId> id) {
         read++;
         if (id.isEmpty()) {
@@ -52,14 +52,15 @@ public final class ReplicaTally {
         checkOrder(id.get(), queue);
     }
 
-    /// The replica's log has this message at that offset but does not serve it. It does not count if the body is
-    /// corrupt, or if the offset differs from the acknowledged one.
+    /// Records a message that the replica stores but does not serve. Ignores it if the body is corrupt, or if the
+    /// offset differs from the acknowledged one.
     public void unserved(QueueName queue, long offset, Optional<SentMessageId> id) {
         int owed = expectation.at(queue, offset);
         if (owed >= 0 && id.isPresent() && expectation.indexOf(id.get()) == owed) isUnserved[owed] = true;
     }
 
-    /// A stream sends its next message only when the last was answered: in one queue its sequence must grow.
+    /// Checks that a stream's sequence numbers increase within a queue. They must, because a stream waits for each
+    /// response before its next send.
     private void checkOrder(SentMessageId id, QueueName queue) {
         var last = lastSequences.merge(new StreamInQueue(id.run(), id.stream(), queue), id.sequence(), Math::max);
         if (last > id.sequence()) outOfOrder++;

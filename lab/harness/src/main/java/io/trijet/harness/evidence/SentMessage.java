@@ -20,8 +20,8 @@ public record SentMessage(
         String why) {
     public static final String TAG_A = "TagA";
 
-    /// A send that completes now, from a client that reports neither offsets nor attempts. It is acknowledged if
-    /// `failure` is empty; otherwise any of the client's attempts may have stored it.
+    /// Returns a send that completes now, for a client that reports neither offsets nor attempts. It is
+    /// acknowledged if `failure` is empty; otherwise any of the client's attempts may have stored it.
     public static SentMessage unplaced(SentMessageId id, long beganNanos, String failure) {
         var outcome = failure.isEmpty() ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN;
         return new SentMessage(id, outcome, Optional.empty(), "", 1, beganNanos, System.nanoTime(), failure);
@@ -31,13 +31,14 @@ public record SentMessage(
         return outcome == AckStatus.ACKNOWLEDGED;
     }
 
-    /// As the ledger has it. Only of one that was acknowledged.
+    /// Returns the ledger entry for this send, which must have been acknowledged.
     public Acknowledged acknowledged() {
         var at = place.orElseThrow();
         return new Acknowledged(id, at.queue(), at.offset(), brokerId, attempts);
     }
 
-    /// Half of the messages of an application that tags them carry this tag, the others `TagB`.
+    /// Returns whether the message carries `TagA`. An application that uses tags alternates between `TagA` and
+    /// `TagB`.
     public static boolean hasTagA(SentMessageId id) {
         return id.sequence() % 2 == 0;
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public record SentMessageId(String run, int stream, int sequence) {
     private static final SecureRandom CHANCE = new SecureRandom();
     private static final Pattern RUN = Pattern.compile("[0-9a-f]{12}");
-    /// 2^32 divided by the golden ratio: multiples of it lie far apart.
+    /// The hash multiplier: 2^32 divided by the golden ratio, whose multiples are evenly spread.
     private static final int FAR_APART = 0x9E3779B9;
 
     public SentMessageId {
@@ -19,21 +19,22 @@ public record SentMessageId(String run, int stream, int sequence) {
         if (sequence < 0) throw new IllegalArgumentException("sequence " + sequence + " is negative");
     }
 
-    /// A name for a new run, drawn at random.
+    /// Returns a new random run id.
     public static String newRun() {
         var bytes = new byte[6];
         CHANCE.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
-    /// Reads what `toString` wrote.
+    /// Parses the format of `toString`.
     public static SentMessageId parse(String text) {
         var parts = text.split("-", 4);
         if (parts.length != 3) throw new IllegalArgumentException("not a message id: '" + text + "'");
         return new SentMessageId(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
     }
 
-    /// With the usual 31 thousands of ids that many streams count up would share a hash.
+    /// Uses a large multiplier: with the usual 31, thousands of sequential ids from different streams would
+    /// collide.
     @Override
     public int hashCode() {
         return run.hashCode() + stream * FAR_APART + sequence;

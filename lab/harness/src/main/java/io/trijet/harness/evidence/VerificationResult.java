@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The verdict over the replicas: how many of the acknowledged messages they hold once all are back and in sync. The
-/// worst replica counts.
+/// The result of checking the replicas against the acknowledged messages, once all nodes are running and in sync. Each
+/// count is that of the worst replica.
 ///
 /// `replicasIdentical` is null if only one replica was checked.
 public record VerificationResult(
@@ -38,7 +38,8 @@ public record VerificationResult(
         return of(replicas, topic, acknowledged, areIdentical(plan, http));
     }
 
-    /// A follower that is in sync may still be a round trip behind. One that does not catch up is judged as it is.
+    /// Waits until every replica reaches the highest safe end, because an in-sync follower may still be a round
+    /// trip behind. On timeout, the replicas are verified as they are.
     private static void awaitCaughtUp(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
         var owed = new HashMap<String, Long>();
         for (var row : rows(plan, http)) owed.merge(row.brokerName(), row.safeEnd(), Math::max);
@@ -61,7 +62,7 @@ public record VerificationResult(
         return !row.role().equals("none");
     }
 
-    /// Of this topic and another one in the same logs.
+    /// Combines this result with that of another topic in the same logs.
     public VerificationResult and(VerificationResult other) {
         return new VerificationResult(
                 lost + other.lost,
@@ -70,7 +71,7 @@ public record VerificationResult(
                 Boolean.FALSE.equals(replicasIdentical) ? replicasIdentical : other.replicasIdentical);
     }
 
-    /// Of replicas whose logs nobody compares, as those of another product.
+    /// Verifies a single replica without comparing logs, for example one of another broker product.
     public static VerificationResult of(ReadBack.Replica replica, String topic, List<Acknowledged> acknowledged)
             throws IOException, InterruptedException {
         return of(List.of(replica), topic, acknowledged, null);
@@ -103,7 +104,8 @@ public record VerificationResult(
         return new VerificationResult(lost, duplicated, outOfOrder, areIdentical);
     }
 
-    /// The same of all nodes of a plan, each of which must answer.
+    /// Returns whether the committed logs of all nodes in the plan are identical. Throws if a node does not
+    /// respond.
     public static boolean areIdentical(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
         return areIdentical(http, plan.brokerNames(), accounts(plan, http));
     }
@@ -121,8 +123,8 @@ public record VerificationResult(
         return accounts;
     }
 
-    /// True if the logs of these nodes are equal byte for byte, as far as all have them and know them to be safe.
-    /// `accounts`: what each says in `/v1/replication`.
+    /// Returns whether the nodes' logs are equal byte for byte in the committed range that all of them hold.
+    /// `accounts` has each node's response to `/v1/replication`.
     public static boolean areIdentical(
             NodeApiClient http, Collection<String> brokerNames, Map<NodePlan, ReplicationReport> accounts)
             throws IOException, InterruptedException {

@@ -22,7 +22,7 @@ public final class ClockJump {
 
     private ClockJump() {}
 
-    /// The command that starts a node whose wall clock can be set: `libfaketime` reads the file
+    /// Returns a command that starts a node whose wall clock can be set: `libfaketime` reads the file
     /// `CONFIGURATION.clock` once a second. Its workaround for waits on the monotonic clock is disabled: glibc no
     /// longer needs it, and it makes every wait in a JVM too long. The wrapper script is written to `directory`.
     public static NodeCommand command(NodeCommand usual, Path directory) throws IOException {
@@ -41,8 +41,8 @@ public final class ClockJump {
         return new NodeCommand(script, usual.jvmArguments());
     }
 
-    /// The node's JVM says so. The times of messages never go back, and the dates of HTTP answers stand still when
-    /// the clock does go back.
+    /// Moves the node's wall clock by an hour. The effect is checked with `jcmd`, because neither message
+    /// timestamps nor HTTP `Date` headers follow a clock that goes back.
     static Injection inject(FaultScene stage, FaultKind kind, NodePlan node) throws IOException {
         boolean isAhead = kind == FaultKind.CLOCK_AHEAD;
         set(node, (isAhead ? "+" : "-") + JUMP.toSeconds());

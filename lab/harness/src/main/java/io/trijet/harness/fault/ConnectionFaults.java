@@ -17,7 +17,7 @@ import java.util.List;
 /// a frame.
 final class ConnectionFaults {
     private static final String COMPLAINT = "Too many open files";
-    /// What a node keeps for itself (`files-kept`), and a hundred clients.
+    /// A file descriptor limit that covers the node's own reserve (`files-kept`) and 100 clients.
     private static final long FEW_FILES = 612;
 
     private static final int CROWD = 1_000;
@@ -25,8 +25,8 @@ final class ConnectionFaults {
 
     private ConnectionFaults() {}
 
-    /// A node that has reached its limit of open files: its soft limit is set to what it has open, and
-    /// strangers connect. Needs no root, for the hard limit stays. The node says so.
+    /// Exhausts a node's file descriptors: lowers its soft limit to the number in use, then opens extra
+    /// connections. Needs no root, because the hard limit is unchanged. The effect is checked in the node's log.
     static Injection noFiles(FaultScene stage, NodePlan node) throws IOException, InterruptedException {
         long complaintsBefore = stage.countInLog(node, COMPLAINT);
         limitFiles(stage.process(node), openFiles(stage.process(node)));
@@ -44,8 +44,8 @@ final class ConnectionFaults {
         }
     }
 
-    /// A node that may open few files, and strangers that want more connections than that. All come, and most
-    /// are turned away.
+    /// Lowers a node's file descriptor limit, and opens more connections than it allows. All should connect, and
+    /// the node should then close most of them.
     static Injection fewFiles(FaultScene stage, NodePlan node) throws IOException, InterruptedException {
         limitFiles(stage.process(node), FEW_FILES);
         var strangers = Strangers.come(node, CROWD);
@@ -61,8 +61,8 @@ final class ConnectionFaults {
                 });
     }
 
-    /// Thousands of connections that hold room and never finish what they begin to say. Most are still there
-    /// in the end: a node lets a frame take half a minute.
+    /// Opens thousands of connections that each occupy a buffer with an incomplete frame. Most should still be open
+    /// at the end, because a node allows 30 s for a frame.
     static Injection halfFrames(FaultScene stage, NodePlan node) {
         var strangers = Strangers.come(node, HALF_FRAMES);
         return new Injection(
@@ -74,15 +74,15 @@ final class ConnectionFaults {
                 strangers::leave);
     }
 
-    /// Connections to a node's broker port, each with the beginning of a frame of which no more comes. Needs
-    /// one thread.
+    /// Connections to a node's broker port that each send only the start of a frame. A single thread handles them
+    /// all.
     private record Strangers(List<SilentConnection> open) {
-        /// A frame of 512 bytes begins, and stops within its header.
+        /// The start of a 512-byte frame, truncated within its header.
         private static final byte[] HALF = {0, 0, 2, 0, 0, 0, 1, 0, '{', '"', 'c', 'o', 'd', 'e', '"'};
 
         private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-        /// Where nobody accepts any more, as at a node that is gone, the rest stays away.
+        /// Opens up to `count` connections. Stops at the first failure, for example if the node is down.
         static Strangers come(NodePlan node, int count) {
             var broker = Address.parse(node.brokerAddress());
             var open = new ArrayList<SilentConnection>();
@@ -98,7 +98,7 @@ final class ConnectionFaults {
             return new Strangers(open);
         }
 
-        /// How many are not closed by the node.
+        /// Returns the number of connections that the node has not closed.
         int standing() {
             return (int) open.stream().filter(SilentConnection::stands).count();
         }
@@ -108,12 +108,12 @@ final class ConnectionFaults {
         }
     }
 
-    /// How many files and sockets a node may have open: its soft limit, for which no root is needed.
+    /// Sets the node's soft limit on open files and sockets, which needs no root.
     private static void limitFiles(NodeProcess process, long files) throws IOException, InterruptedException {
         prlimit(process, "--nofile=" + files + ":");
     }
 
-    /// Back to the hard limit.
+    /// Raises the soft limit on open files to the hard limit.
     private static void liftLimit(NodeProcess process) throws IOException, InterruptedException {
         if (!process.isAlive()) return;
         var hard = prlimit(process, "--nofile", "--raw", "--noheadings", "--output", "HARD");

@@ -74,22 +74,22 @@ public enum FaultKind {
         return need;
     }
 
-    /// It is done to what members say to each other, and leaves the nodes themselves alone.
+    /// Returns whether this is a network fault between members, rather than a fault of a node.
     public boolean isOfLinks() {
         return LINKS.contains(this);
     }
 
-    /// A node that meets it may end, and is started again when it is healed.
+    /// Returns whether the fault may cause a node to exit. Healing restarts such a node.
     public boolean mayEndNode() {
         return MAY_END_NODE.contains(this);
     }
 
-    /// It is done to the whole machine, or to all nodes at once.
+    /// Returns whether the fault affects the whole machine, or all nodes at once.
     public boolean isOfAll() {
         return this == BUSY || this == QUOTA;
     }
 
-    /// True if the fault destroys the node's data, so another replica must stay intact while it lasts.
+    /// Returns whether the fault destroys the node's data, so that another replica must stay intact while it lasts.
     public boolean takesACopy() {
         return this == WIPE || (mayEndNode() && this != LITTLE_MEMORY && this != NO_FILES);
     }

@@ -53,17 +53,17 @@ public final class FaultScene implements AutoCloseable {
         return cluster;
     }
 
-    /// The node's process, alive or not.
+    /// Returns the node's latest process, which may have exited.
     NodeProcess process(NodePlan node) {
         return cluster.process(node);
     }
 
-    /// A file of that name beside the nodes' logs.
+    /// Returns the path of the named file in the nodes' log directory.
     Path log(String name) {
         return cluster.path().resolve("logs").resolve(name);
     }
 
-    /// In how many lines of its log a node says these words.
+    /// Returns the number of lines in the node's log file that contain `words`.
     long countInLog(NodePlan node, String words) throws IOException {
         if (!Files.exists(node.logFile())) return 0;
         try (var lines = Files.lines(node.logFile())) {
@@ -75,18 +75,18 @@ public final class FaultScene implements AutoCloseable {
         return links;
     }
 
-    /// For people who read the course of the run.
+    /// Adds a message to the run's progress log.
     void report(String what) {
         listener.accept(what);
     }
 
-    /// Closed at the end, before the cluster is removed.
+    /// Registers a resource to be closed at the end of the run, before the cluster is removed.
     void leave(Closeable what) {
         leftovers.add(what);
     }
 
-    /// As of now. If nobody leads the first group for a while, the first node counts as the one that should.
-    /// `acknowledged` counts the sends by broker name.
+    /// Returns the nodes that currently match `target`. If the first shard has no leader within five seconds, the
+    /// first node counts as its leader. `acknowledged` holds the send counts by broker name.
     public List<NodePlan> pick(FaultTarget target, Map<String, Long> acknowledged) throws InterruptedException {
         if (target == FaultTarget.BUSIEST) return List.of(busiest(acknowledged));
         if (target == FaultTarget.ALL) return cluster.plan().nodes();
@@ -111,12 +111,13 @@ public final class FaultScene implements AutoCloseable {
         return busiest.isPresent() ? busiest.get().getValue().node() : leader();
     }
 
-    /// From now on it is not a finding if one of these ends by itself.
+    /// Allows the given nodes to exit from now on without failing the run.
     public void allowToEnd(List<NodePlan> nodes) {
         for (var node : nodes) mayEnd.add(node.name());
     }
 
-    /// In a mode without elections, makes the best of the other nodes master, whatever that loses. Returns its name.
+    /// In a mode without elections, promotes the other node with the longest log, accepting data loss. Returns its
+    /// name, or empty if no node was promoted.
     public Optional<String> promoteAnother(NodePlan former) throws InterruptedException {
         if (cluster.plan().mode().electsLeaders()) return Optional.empty();
         isMasterReplaced = true;
@@ -126,7 +127,7 @@ public final class FaultScene implements AutoCloseable {
         return promoted;
     }
 
-    /// The one with the longest log.
+    /// Promotes the node with the longest log and returns its name; empty if that fails.
     private Optional<String> promoteBestOf(List<NodePlan> nodes) throws InterruptedException {
         var brokerName = cluster.plan().firstBrokerName();
         var ends = new HashMap<NodePlan, Long>();
@@ -144,17 +145,17 @@ public final class FaultScene implements AutoCloseable {
         }
     }
 
-    /// The disk of a node is gone; in a mode without elections it may have been the master's.
+    /// Records that a node lost its disk. In a mode without elections, that node may have been the master.
     void noteLostDisk() {
         isMasterReplaced = true;
     }
 
-    /// True if what only the former master had may be gone.
+    /// Returns whether the master may have been replaced, so that its unreplicated data may be lost.
     public boolean isMasterReplaced() {
         return isMasterReplaced;
     }
 
-    /// Starts the node if it does not run. It is not ready yet.
+    /// Starts the node unless it is running, without waiting until it is ready.
     public void start(NodePlan node) throws ClusterException, InterruptedException {
         if (cluster.process(node).isAlive()) return;
         noteCrash(node);
@@ -169,12 +170,12 @@ public final class FaultScene implements AutoCloseable {
         if (!mayEnd.contains(node.name())) crashes.add(what);
     }
 
-    /// A promise beside those that the judge looks at was not kept.
+    /// Records the violation of a guarantee that the history checks do not cover.
     public void blame(String what) {
         crashes.add(what);
     }
 
-    /// Nodes that ended by themselves, although no fault can explain it, and what else there is to blame.
+    /// Returns the node exits that no fault explains, and the violations recorded by `blame`.
     public List<String> crashes() {
         return List.copyOf(crashes);
     }
@@ -210,7 +211,8 @@ public final class FaultScene implements AutoCloseable {
         }
     }
 
-    /// Where nobody is elected and nobody leads, a person would make somebody lead.
+    /// In a mode without elections, promotes the node with the longest log, as an operator would when there is no
+    /// master.
     private void promoteBest() throws InterruptedException {
         if (cluster.plan().mode().electsLeaders()) return;
         isMasterReplaced = true;

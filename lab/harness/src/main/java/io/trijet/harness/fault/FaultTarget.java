@@ -12,7 +12,7 @@ public enum FaultTarget {
     ALL,
     /// All but the last node.
     LARGER_ZONE,
-    /// The leader of the broker name that has acknowledged most.
+    /// The leader of the broker name with the most acknowledged sends.
     BUSIEST;
 
     @Override

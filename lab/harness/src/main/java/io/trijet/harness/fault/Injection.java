@@ -12,7 +12,7 @@ import java.util.List;
 /// healing. A run in which a fault had no effect proves nothing. `heal` is called once: it reverts the fault and
 /// restarts the nodes that it terminated, which may then have to catch up.
 public record Injection(Check hasBitten, Work heal) {
-    /// A look at the nodes.
+    /// A check of whether a fault had its intended effect on the nodes.
     public interface Check {
         boolean holds() throws ClusterException, IOException, InterruptedException;
     }
@@ -22,7 +22,7 @@ public record Injection(Check hasBitten, Work heal) {
         void run() throws ClusterException, IOException, InterruptedException;
     }
 
-    /// Does it. `nodes`: one, or for `KILL`, `PAUSE`, `DARK` and `QUOTA` several.
+    /// Injects a fault. `nodes` has one element, except that `KILL`, `PAUSE`, `DARK` and `QUOTA` accept several.
     public static Injection inject(FaultScene stage, FaultKind kind, List<NodePlan> nodes)
             throws ClusterException, IOException, InterruptedException {
         var node = nodes.getFirst();

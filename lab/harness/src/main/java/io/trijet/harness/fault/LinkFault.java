@@ -61,7 +61,7 @@ final class LinkFault {
         });
     }
 
-    /// What the fault does to one direction.
+    /// Returns the relay setting that the fault applies to one direction of a link.
     static Setting of(FaultKind kind, String node, String next, Direction direction) {
         boolean says = direction.from().equals(node);
         boolean hears = direction.to().equals(node);
@@ -76,7 +76,8 @@ final class LinkFault {
         return isConcerned ? setting : Setting.UNTOUCHED;
     }
 
-    /// Combined effect of all active faults on the links between members. Of several the worst counts. Any thread.
+    /// The combined effect of all active faults on the links between members. Where faults overlap, the worst
+    /// applies. Thread-safe.
     static final class Links {
         private final Relays relays;
         private final Set<Relays.Settings> active = new HashSet<>();
@@ -100,7 +101,7 @@ final class LinkFault {
             else set(fault);
         }
 
-        /// How many pieces were held, delayed or lost so far.
+        /// Returns the number of chunks that the relays have held, delayed or dropped.
         long touched() {
             return relays.touched();
         }

@@ -26,17 +26,17 @@ public final class Findings {
         return counts.getOrDefault(check, 0L);
     }
 
-    /// The first few, of those checks that counted anything.
+    /// Returns the first few examples of each kind of violation that occurred.
     public Map<ViolationKind, List<String>> examples() {
         return Map.copyOf(examples);
     }
 
-    /// Those that counted anything.
+    /// Returns the count of each kind of violation that occurred.
     public Map<ViolationKind, Long> counts() {
         return new EnumMap<>(counts.isEmpty() ? new EnumMap<>(ViolationKind.class) : counts);
     }
 
-    /// Promise of a mode: the findings that it allows.
+    /// The guarantee of a replication mode, expressed as the violations that it allows.
     ///
     /// `raft` allows no violations. `async` acknowledges before another node has the message: after a promotion,
     /// messages that only the former master had are gone, including those already read from it. In `sync` a master
@@ -53,8 +53,9 @@ public final class Findings {
                 ViolationKind.GAPS,
                 ViolationKind.NEVER_ASKED);
 
-        /// `isMasterReplaced`: an operator made another node master, or the master's disk was replaced.
-        /// `wasMasterAlone`: a master was seen without a replica.
+        /// Returns the guarantee that applies to a run. `isMasterReplaced` means that an operator promoted another
+        /// node or that the master's disk was replaced; `wasMasterAlone`, that a master was observed without a
+        /// replica.
         public static Promise of(ClusterMode mode, boolean isMasterReplaced, boolean wasMasterAlone) {
             if (mode == ClusterMode.ASYNC && isMasterReplaced)
                 return new Promise(LOST_WITH_THE_MASTER, "loss of what only the replaced master had");

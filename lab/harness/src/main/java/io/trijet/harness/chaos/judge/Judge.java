@@ -19,14 +19,14 @@ import java.util.TreeMap;
 
 /// Checks a recorded history against the guarantees. Pure: the same history gives the same findings.
 ///
-/// Checks 1 to 4 establish that each queue's final log is a single sequence; check 5 that appends to it are
-/// linearizable.
+/// The checks of the replicas' contents establish that each queue's final log is a single sequence;
+/// `checkRealTimeOrder` establishes that appends to it are linearizable.
 public final class Judge {
     private final History history;
     private final Findings findings = new Findings();
     private final Map<SentMessageId, SentMessage> ledger = new HashMap<>();
     private final Map<MessagePlace, SentMessageId> log = new HashMap<>();
-    /// The replicas that do not have an acknowledged message.
+    /// For each lost acknowledged message, the nodes that lack it.
     private final Map<SentMessage, List<String>> lacking = new LinkedHashMap<>();
 
     private Judge(History history) {
@@ -63,7 +63,7 @@ public final class Judge {
         return judge.findings;
     }
 
-    /// The number of duplicates stored of messages that the client sent more than once.
+    /// Returns the number of duplicates in the log, which result from the client's retries.
     public static long explainedCopies(History history) {
         var judge = new Judge(history);
         var copies = new HashMap<SentMessageId, Integer>();
@@ -128,14 +128,14 @@ public final class Judge {
                     ViolationKind.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + sent.attempts() + " times");
     }
 
-    /// Counts each message once, however many replicas lack it.
+    /// Reports each lost message once, however many replicas lack it.
     private void checkLost() {
         lacking.forEach((sent, nodes) -> findings.add(
                 ViolationKind.LOST,
                 sent.id() + " at " + sent.place().orElseThrow() + ", missing on " + String.join(", ", nodes)));
     }
 
-    /// By queue and in offset order, the messages that are stored where their acknowledgement said.
+    /// Returns the messages that are stored at their acknowledged offsets, by queue and in offset order.
     private Map<QueueName, List<SentMessage>> inPlace() {
         var queues = new TreeMap<QueueName, List<SentMessage>>();
         for (var sent : history.sent()) {
@@ -150,8 +150,8 @@ public final class Judge {
         return queues;
     }
 
-    /// From the end of a queue to its beginning: nothing may have been sent after something that stands
-    /// behind it was acknowledged.
+    /// Checks that no message was sent after a message with a higher offset in its queue had been acknowledged.
+    /// Scans each queue backwards.
     private void checkRealTimeOrder() {
         for (var queue : inPlace().values()) {
             var earliest = queue.getLast();
@@ -224,11 +224,13 @@ public final class Judge {
         return places;
     }
 
-    /// All that a run recorded. `given` and `seen` are in the order in which they came. `contested`: terms in
-    /// which more than one node led. `gone`: topics and groups whose making was acknowledged, and that are not
-    /// there in the end, and where. `wasLeaderAlone`: a leader was seen that had no replica to make anything
-    /// safe. `isIdentical`: the replicas' logs are equal byte for byte. `tagged` is the consumer group that
-    /// asked for one tag only.
+    /// Everything that a run recorded.
+    ///
+    /// `given` (deliveries) and `seen` (offsets) are in arrival order. `contested` lists the terms with more than
+    /// one leader. `gone` lists the topics and groups that are missing although their creation was acknowledged,
+    /// and where. `wasLeaderAlone` is true if a leader was observed without a replica, and so could not commit.
+    /// `isIdentical` is true if the replicas' logs are equal byte for byte. `tagged` is the consumer group that
+    /// subscribed to only one tag.
     public record History(
             List<SentMessage> sent,
             List<Replica> replicas,

@@ -20,9 +20,9 @@ import java.util.Optional;
 /// Checks the outcomes of orders and reminders against their sender's decisions. Pure.
 public final class OrderJudge {
     private static final Duration MAX_EARLY = Duration.ofSeconds(1);
-    /// While its shard served others.
+    /// How late a delayed message may be, counting only the time in which its shard acknowledged other sends.
     private static final Duration MAX_LATE = Duration.ofSeconds(2);
-    /// Between two acknowledgements of a shard that serves.
+    /// The longest gap between two acknowledgements during which a shard still counts as available.
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(300);
 
     private final OrderHistory history;
@@ -37,7 +37,8 @@ public final class OrderJudge {
         for (var message : history.messages()) messages.put(message.id(), message);
     }
 
-    /// `others` were sent at the same time and show when which shard served.
+    /// Adds the violations in `history` to `findings`. `others` are messages sent concurrently; their
+    /// acknowledgements show when each shard was available.
     static void judge(OrderHistory history, List<SentMessage> others, Findings findings) {
         var judge = new OrderJudge(history, findings);
         judge.readService(others);
@@ -56,7 +57,7 @@ public final class OrderJudge {
                 brokerName, at.stream().mapToLong(Long::longValue).sorted().toArray()));
     }
 
-    // ---- What is stored
+    // ---- Stored messages
 
     private void checkHeld(Replica replica) {
         var places = replica.places(messages.keySet(), findings);
@@ -75,7 +76,7 @@ public final class OrderJudge {
             findings.add(ViolationKind.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + attempts + " times");
     }
 
-    // ---- What consumers were given
+    // ---- Delivered messages
 
     private void checkGiven() {
         var first = new HashMap<MessagePlace, DeliveredMessage>();
@@ -116,12 +117,13 @@ public final class OrderJudge {
                     message.id() + " by " + late + " during which its broker name was acknowledging sends");
     }
 
-    /// By the consumer's clock. The leader's may be wrong: then the message was there when the consumer got it.
+    /// Returns the message's store time on the consumer's clock, capped at its delivery time because the leader's
+    /// clock may be wrong.
     private static long storedNanos(DeliveredMessage given) {
         return Math.min(given.storedNanos(), given.atNanos());
     }
 
-    /// For how long a shard served within these times.
+    /// Returns how long a shard was available in the given interval.
     private Duration served(String brokerName, long fromNanos, long toNanos) {
         var at = acknowledged.getOrDefault(brokerName, new long[0]);
         int next = Arrays.binarySearch(at, fromNanos);

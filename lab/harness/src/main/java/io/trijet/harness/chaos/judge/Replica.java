@@ -16,7 +16,8 @@ public record Replica(String node, Map<QueueName, List<Entry>> queues) {
     /// Message at one offset. `id` is empty if the body is not what was sent.
     public record Entry(long offset, Optional<SentMessageId> id) {}
 
-    /// Where each of the messages that were sent stands. All others are findings.
+    /// Returns the locations of each sent message on this replica. Adds every other entry to `findings` as a
+    /// phantom.
     Map<SentMessageId, List<MessagePlace>> places(Set<SentMessageId> sent, Findings findings) {
         var places = new HashMap<SentMessageId, List<MessagePlace>>();
         queues.forEach((queue, entries) -> {

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 public final class Catalogue {
     private static final Set<ClusterMode> ALL_MODES = EnumSet.of(ClusterMode.RAFT, ClusterMode.SYNC, ClusterMode.ASYNC);
 
-    /// Name, steps (`Step.parse`), what it is to show, and the modes in which it makes sense, if not in all.
+    /// The scenarios, one per line: name, steps (see `Step.parse`), expected behaviour, and the applicable modes
+    /// (default: all).
     private static final String TABLE = """
             kill-leader | kill leader, promote, hold 8, heal | another node leads; sends continue
             kill-leader-returns | kill leader, hold 5, heal | the same master again, nothing reused | sync async
@@ -97,18 +98,18 @@ public final class Catalogue {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
-    /// A few faults in one run, for every change: about a minute and a half.
+    /// Returns the CI scenario: a few faults in one run of about 90 seconds.
     public static Scenario quick() {
         return new Scenario("quick", "a sample of all faults", ALL_MODES, Step.parse(QUICK), false);
     }
 
-    /// The nodes are killed in turn, for so long.
+    /// Returns a scenario that kills the nodes in rotation for the given time.
     public static Scenario inTurn(Duration time) {
         var steps = List.<Step>of(new Step.Repeat(time, Step.parse(IN_TURN)));
         return new Scenario("in-turn", "applications keep running", ALL_MODES, steps, false);
     }
 
-    /// Faults that no scenario injects, and why.
+    /// Returns the faults that no scenario injects, each with the reason.
     public static Map<String, String> exclusions() {
         var reasons = new TreeMap<String, String>();
         reasons.put("members that join or leave", "not built yet");

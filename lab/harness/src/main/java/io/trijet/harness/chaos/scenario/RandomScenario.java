@@ -38,7 +38,7 @@ public final class RandomScenario {
 
     private RandomScenario() {}
 
-    /// `name` says how to reproduce it.
+    /// Generates a random scenario. `name` should include the seed, so that the scenario can be reproduced.
     public static Scenario draw(String name, RandomGenerator chance) {
         var steps = new ArrayList<Step>();
         for (int i = 0; i < ROUNDS; i++) {
@@ -74,7 +74,7 @@ public final class RandomScenario {
                 true);
     }
 
-    /// All replicas are in sync before one is destroyed.
+    /// Inserts a `Settle` step before each fault that destroys a replica, so that all replicas are in sync first.
     private static List<Step> withRestsBefore(List<Step> steps) {
         var all = new ArrayList<Step>();
         for (var step : steps) {
@@ -88,7 +88,8 @@ public final class RandomScenario {
         return kind.need().stream().allMatch(Prerequisite::isMet);
     }
 
-    /// Two at a time: one of the links and one of a node, so that no node is struck twice.
+    /// Returns whether two faults may be active together. One must be a network fault and the other a node fault,
+    /// so that no node gets two node faults at once.
     private static boolean mayJoin(FaultKind first, FaultKind second) {
         return first.isOfLinks() != second.isOfLinks();
     }

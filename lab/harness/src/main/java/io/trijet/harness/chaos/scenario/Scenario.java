@@ -40,7 +40,7 @@ public record Scenario(String name, String expected, Set<ClusterMode> modes, Lis
         });
     }
 
-    /// Something is done to what members say to each other.
+    /// Returns whether the scenario injects a network fault between nodes.
     public boolean breaksLinks() {
         return faults().stream().anyMatch(FaultKind::isOfLinks);
     }
@@ -49,7 +49,7 @@ public record Scenario(String name, String expected, Set<ClusterMode> modes, Lis
         return faults().stream().flatMap(kind -> kind.need().stream()).collect(Collectors.toSet());
     }
 
-    /// What this machine does not have of it, for people.
+    /// Describes the prerequisites that this machine lacks; empty if it has them all.
     public String missing() {
         return needs().stream()
                 .filter(need -> !need.isMet())
