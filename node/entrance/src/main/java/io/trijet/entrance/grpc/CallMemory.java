@@ -9,16 +9,17 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The heap of the gRPC calls in progress on all event loops, in the share `REQUESTS`. Thread-safe.
+/// Accounts for the heap of the gRPC calls in flight on all event loops, in the memory share `REQUESTS`. Thread-safe.
 ///
-/// Sends and receives take at most two thirds of the share, so that the broker has memory to serve them. Other calls,
-/// such as acknowledgements, and those of a connection that holds little may use all of it and a small reserve. In both
-/// cases a connection is busy once it holds more than is still free, so there is always room for the next connection.
+/// Sends and receives may use at most two thirds of the share, so that the broker has memory to serve them. Other
+/// calls, such as acknowledgements, and the calls of a connection that holds little memory, may use the whole share and
+/// a small reserve. In both cases a connection's calls are rejected once it holds more than is still free, so there is
+/// always room for the next connection.
 ///
-/// The share's other users can overdraw it by more than that reserve. The calls that keep consumers going therefore
-/// have a second one, on top of whatever the calls held when the first ran out.
+/// The share's other users can exceed it by more than that reserve. The calls that consumers need to make progress
+/// therefore have a second reserve, on top of what all calls held when the first ran out.
 final class CallMemory {
-    /// A few ordinary calls.
+    /// The memory up to which a connection counts as lightly loaded: a few ordinary calls.
     private static final int LIGHT_BYTES = 8 << 10;
 
     private static final long NO_CEILING = -1;
@@ -28,7 +29,8 @@ final class CallMemory {
     private final int loopCount;
     private final long reserveBytes;
     private final AtomicLong largeBytes = new AtomicLong();
-    /// What the calls may hold with the second reserve, while the first is used up.
+    /// The limit for all calls, including the second reserve, while the first reserve is exhausted; otherwise
+    /// `NO_CEILING`.
     private final AtomicLong ceilingBytes = new AtomicLong(NO_CEILING);
 
     /// The budgets that wait for their first large request, in order. Guarded by this object's lock.
@@ -41,7 +43,7 @@ final class CallMemory {
         reserveBytes = budget.heapBytes() / 100;
     }
 
-    /// Whether a connection whose other calls hold so much may go on with a call of this method.
+    /// Returns whether a call of this method may proceed on a connection whose other calls hold `connectionBytes`.
     boolean admits(Method method, long connectionBytes) {
         boolean isBulk = method == Method.SEND_MESSAGE || method == Method.RECEIVE_MESSAGE;
         if (isBulk && connectionBytes > LIGHT_BYTES) return connectionBytes < freeBytes();
@@ -49,18 +51,19 @@ final class CallMemory {
         return connectionBytes < (isNewWork ? freeWithReserveBytes() : freeWithBothReservesBytes());
     }
 
-    /// A rejected call takes memory too, until its client has read the rejection. True if that has gone too far.
+    /// Returns whether both reserves are exceeded and the connection is not lightly loaded. This can happen because
+    /// even a rejected call holds memory until its client reads the rejection.
     boolean isOverdrawnBy(long connectionBytes) {
         return connectionBytes > LIGHT_BYTES && freeWithBothReservesBytes() < 0;
     }
 
-    /// What is left for sends and receives.
+    /// Returns the memory that is available for sends and receives.
     private long freeBytes() {
         long limit = budget.limitBytes(MemoryShare.REQUESTS);
         return Math.min(limit / 3 * 2 - account.heldBytes(), limit - budget.usedBytes(MemoryShare.REQUESTS));
     }
 
-    /// The share's other users cannot take the reserve.
+    /// Returns the free memory including the first reserve, which the share's other users cannot consume.
     long freeWithReserveBytes() {
         long free = budget.limitBytes(MemoryShare.REQUESTS) - budget.usedBytes(MemoryShare.REQUESTS);
         return reserveBytes + Math.max(free, -account.heldBytes());
@@ -73,7 +76,7 @@ final class CallMemory {
         return ceilingBytes.updateAndGet(ceiling -> ceiling == NO_CEILING ? held + reserveBytes : ceiling) - held;
     }
 
-    /// The calls grew, or shrank (negative).
+    /// Adjusts the memory held by calls; `bytes` is negative for a release.
     void add(long bytes) {
         if (ceilingBytes.get() != NO_CEILING && freeWithReserveBytes() > 0) ceilingBytes.set(NO_CEILING);
         account.reserve(bytes);
@@ -83,21 +86,22 @@ final class CallMemory {
         return account.reject();
     }
 
-    // ---- the bytes of admitted requests
+    // ---- memory of admitted requests
 
-    /// What one `MessageBudget` may hold: small and large requests each get a third of the memory for sends.
+    /// Returns the limit of one `MessageBudget`. Small and large requests each get a third of the memory for sends,
+    /// divided among the loops.
     long messageBytesPerLoop() {
         return budget.limitBytes(MemoryShare.REQUESTS) / 9 * 2 / loopCount;
     }
 
-    /// A request was admitted, or has ended (negative).
+    /// Accounts for an admitted request; `bytes` is negative when the request ends.
     void addMessage(long bytes) {
         add(bytes);
         if (Math.abs(bytes) > GrpcConnection.WINDOW_BYTES) largeBytes.addAndGet(bytes);
     }
 
-    /// One large request can exceed its loop's part, so the loops take turns. After false, the budget keeps its place
-    /// until it is admitted or calls `leave`.
+    /// Returns whether an empty budget may admit a large request. One such request can exceed its loop's limit, so
+    /// the loops take turns. If this returns false, the budget stays queued until it is admitted or calls `leave`.
     synchronized boolean admitsFirst(MessageBudget asking, long bytes) {
         turns.add(asking);
         long large = largeBytes.get();

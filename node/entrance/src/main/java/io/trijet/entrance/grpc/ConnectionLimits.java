@@ -18,14 +18,16 @@ import java.util.concurrent.TimeUnit;
 /// connection if the client stops sending or reading. The first handler of its pipeline. Owned by the connection's
 /// loop.
 final class ConnectionLimits extends ChannelDuplexHandler {
-    /// Each client may have so much waiting, whatever the total is.
+    /// The response bytes that each connection may queue, regardless of the total.
     private static final int FAIR_BYTES = 16 << 10;
-    /// An answer up to this size is no larger than its rejection. Pings stay below it too, and are no progress.
+    /// The size up to which a response is always queued, since its rejection would be no smaller. Writes up to this
+    /// size, such as pings, do not count as progress.
     private static final int SMALL_BYTES = 1 << 10;
-    /// For so long a client may hold memory that others need without making progress.
+    /// How long a client that makes no progress may hold memory that other clients need.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// Netty takes long to close a stream whose response waits, and closes all of a connection in one step.
+    /// The number of unsent responses at which rejected calls are reset instead. Netty is slow to close a stream
+    /// with a queued response, and closes all streams of a connection in one step.
     static final int MAX_UNSENT = 2048;
 
     private final GrpcConnection connection;
@@ -35,18 +37,18 @@ final class ConnectionLimits extends ChannelDuplexHandler {
     private final MessageBudget.Share large;
     private final long openedNanos;
 
-    /// Receives that begin once the client has read its answers.
+    /// The receives that are deferred until the client has read its queued responses.
     private final SequencedSet<Runnable> paused = new LinkedHashSet<>();
 
     private long queuedBytes;
     private int unsentCount;
     private long heldBytes;
-    /// The heap of the calls, without the requests that have a `claim`.
+    /// The heap held by this connection's calls, excluding requests that have a `claim`.
     private long callBytes;
     private boolean isGreeted;
     private boolean isPinged;
 
-    // Since the last look.
+    // The bytes written since the last periodic check.
     private long writtenBytes;
     private boolean hasRead;
     private boolean hasAdvanced;
@@ -78,23 +80,23 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         ctx.fireChannelRead(message);
     }
 
-    /// The client has begun to speak HTTP/2.
+    /// Called when the client's HTTP/2 settings arrive, which completes the handshake.
     void greeted() {
         isGreeted = true;
     }
 
-    /// Memory for one request. `whenGranted` runs as a task of its own.
+    /// Claims memory for one request. `whenGranted` runs as a separate task.
     MessageBudget.Claim claim(long bytes, Runnable whenGranted) {
         return (bytes <= GrpcConnection.WINDOW_BYTES ? small : large)
                 .claim(bytes, () -> connection.context().executor().execute(whenGranted));
     }
 
-    /// A part of an admitted request has arrived.
+    /// Records that more of an admitted request has arrived.
     void advanced() {
         hasAdvanced = true;
     }
 
-    /// The bytes that calls hold outside the budgets grew, or shrank (negative).
+    /// Adjusts the request bytes that are buffered outside the message budgets; `bytes` is negative for a release.
     void held(long bytes) {
         if (bytes == 0) return;
         heldBytes += bytes;
@@ -105,7 +107,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         return heldBytes;
     }
 
-    /// The heap of the calls grew, or shrank (negative).
+    /// Adjusts the heap held by this connection's calls; `bytes` is negative for a release.
     void calls(long bytes) {
         callBytes += bytes;
         loop.memory().add(bytes);
@@ -115,28 +117,31 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         return callBytes;
     }
 
-    // ---- answers
+    // ---- responses
 
-    /// All that the client accepts has been written.
+    /// Called after a flush. Closes the connection if responses remain queued while the memory for calls is
+    /// exhausted.
     void flushed() {
         if (queuedBytes > 0 && loop.memory().isOverdrawnBy(callBytes))
             close(ServerMetric.CLIENT_STALLED_CLOSED, "not reading responses while the memory for calls is used up");
     }
 
-    /// Counts a write that no limit on calls covers.
+    /// Charges a write to the connection's buffer memory until it completes. Used for writes that no call limit
+    /// covers.
     void countUntil(ChannelFuture written) {
         connection.memory().addBuffers(BufferPool.MIN_WRITE_BYTES);
         written.addListener(_ -> connection.memory().addBuffers(-BufferPool.MIN_WRITE_BYTES));
     }
 
-    /// HTTP/2 writes data only while the socket and the client's windows have room, so this is the client's progress.
+    /// Counts written bytes as the client's progress: HTTP/2 writes data only while the socket and the client's
+    /// flow-control windows have room.
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         if (message instanceof ByteBuf bytes) writtenBytes += bytes.readableBytes();
         var _ = ctx.write(message, promise);
     }
 
-    /// Whether an answer of this size may wait for the client. No connection takes more than half of the total.
+    /// Returns whether a response of this size may be queued. No connection gets more than half of the total limit.
     boolean hasRoom(long bytes) {
         if (bytes <= SMALL_BYTES || queuedBytes + bytes <= FAIR_BYTES) return true;
         long share = Math.min(limits.totalOutboundBytes(), limits.outboundBytes()) / 2;
@@ -146,28 +151,29 @@ final class ConnectionLimits extends ChannelDuplexHandler {
                 && !connection.memory().isClosing();
     }
 
-    /// The answers that wait for the client grew, or shrank (negative).
+    /// Adjusts the response bytes queued for the client; `bytes` is negative when a write completes.
     void queued(long bytes) {
         hasCalled = true;
         queuedBytes += bytes;
         loop.queued(bytes);
         connection.memory().addBuffers(bytes);
-        // One for each answer that has left: all at once would fill the queue again.
+        // Resume one receive per response written; resuming all at once would fill the queue again.
         if (bytes < 0 && !mustRead() && !paused.isEmpty())
             connection.context().executor().execute(paused.removeFirst());
     }
 
-    /// Calls began to wait for their response to leave, or ceased to (negative).
+    /// Adjusts the number of calls whose response is still unsent; `count` may be negative.
     void unsent(int count) {
         unsentCount += count;
     }
 
-    /// False if so many responses wait for the client that a further call is reset instead of rejected.
+    /// Returns false if too many responses are unsent, in which case a call is reset instead of being sent a
+    /// rejection.
     boolean mayQueueRejection() {
         return unsentCount < MAX_UNSENT || connection.connection().goAwaySent();
     }
 
-    /// Runs `receive` at once, or when the client has read enough of its answers.
+    /// Runs `receive` immediately, or once the client has read enough of its queued responses.
     void whenRead(Runnable receive) {
         if (!mustRead()) {
             receive.run();
@@ -177,7 +183,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         paused.add(receive);
     }
 
-    /// The call has ended.
+    /// Removes a deferred receive whose call has ended.
     void forget(Runnable receive) {
         paused.remove(receive);
     }
@@ -228,7 +234,8 @@ final class ConnectionLimits extends ChannelDuplexHandler {
                     "an incomplete request holds memory that other requests are waiting for");
     }
 
-    /// A connection without calls is closed when it is idle. One with calls is pinged, and closed if it stays silent.
+    /// Closes an idle connection that has no calls. Pings a connection that has calls, and closes it if it stays
+    /// silent.
     private void lookAtSilence() {
         long now = loop.nanos();
         long idleNanos = limits.idle().toNanos();

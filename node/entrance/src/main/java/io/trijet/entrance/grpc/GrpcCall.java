@@ -31,9 +31,10 @@ import org.jspecify.annotations.Nullable;
 /// The parts of a response are sent or rejected together. If not all of them are sent, the service sees the call as
 /// cancelled and releases the messages that it popped for it.
 final class GrpcCall implements Responder {
-    /// What Netty keeps for an answer that waits, beside its bytes.
+    /// Netty's estimated overhead for each queued response.
     private static final int ANSWER_BYTES = 256;
-    /// The heap of a call without its headers and request. An answer that waits takes as much again.
+    /// The estimated heap size of a call, excluding its headers and request. Charged a second time while its
+    /// response is queued.
     private static final int CALL_BYTES = 640;
 
     private final GrpcConnection connection;
@@ -41,16 +42,16 @@ final class GrpcCall implements Responder {
     private final RequestReader reader;
     private Method method = Method.TELEMETRY;
 
-    /// Null unless the service has the call, and has yet to learn that it is cancelled.
+    /// The service's listener; null before the call is opened and after the listener is notified of a cancellation.
     private @Nullable CallListener listener;
 
-    /// A receive that waits for its client to read.
+    /// The receive that is deferred until the client reads its queued responses, if any.
     private @Nullable Runnable paused;
 
-    /// The heap of the call with its headers.
+    /// The estimated heap size of this call, including its headers.
     private int baseBytes = CALL_BYTES;
 
-    /// What is counted for it in the `CallMemory`.
+    /// The bytes currently charged to `CallMemory` for this call.
     private long heldBytes;
 
     private boolean isEnded;
@@ -65,9 +66,10 @@ final class GrpcCall implements Responder {
         return reader;
     }
 
-    // ---- what the client does
+    // ---- client events
 
-    /// With this call, its connection and its loop have so many in progress.
+    /// Starts the call, or rejects it. `ofConnection` and `ofLoop` are the numbers of calls in flight on the
+    /// connection and the event loop, including this one.
     void begin(Http2Headers headers, int ofConnection, int ofLoop) {
         hold(baseBytes);
         var path = String.valueOf(headers.path());
@@ -122,7 +124,8 @@ final class GrpcCall implements Responder {
         afterRead(() -> reject(Code.TOO_MANY_REQUESTS, why));
     }
 
-    /// By then a small request has usually ended, so *busy* needs no reset.
+    /// Defers a rejection until the current socket read is processed. By then a small request has usually arrived
+    /// in full, so the stream needs no reset.
     private void afterRead(Runnable rejection) {
         reader.close();
         hold(0);
@@ -132,7 +135,7 @@ final class GrpcCall implements Responder {
                 .execute(() -> unlessEnded(connection.limits().mayQueueRejection() ? rejection : this::reset));
     }
 
-    /// Clients report it as `RESOURCE_EXHAUSTED`.
+    /// Resets the stream with an error that clients report as `RESOURCE_EXHAUSTED`.
     private void reset() {
         connection.smallAnswers().reset(stream, Http2Error.ENHANCE_YOUR_CALM);
     }
@@ -157,10 +160,12 @@ final class GrpcCall implements Responder {
         listener = connection.loop().service().open(method, caller, GrpcHeaders.timeoutNanos(headers), this);
     }
 
-    /// Only a receive waits for the client to read: the other calls have small answers, and free resources.
+    /// Passes a complete request to the service. Only a receive is deferred while responses are unread: other calls
+    /// have small responses, and release resources.
     void request(byte[] bytes) {
         var service = Objects.requireNonNull(listener);
-        // Headers overtake requests. With equal limits, new calls would take the memory of those that are complete.
+        // Headers overtake request bodies. Under the same limit, new calls would starve those whose request is
+        // complete.
         if (!method.isStream() && !isWithinBudget(otherCallsBytes() / 2)) return;
         holdRequest(RequestParser.objectBytes(method, bytes));
         if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
@@ -180,7 +185,8 @@ final class GrpcCall implements Responder {
         else reject(Code.BAD_REQUEST, "the call has no request");
     }
 
-    /// The stream has ended. If the answer was being written, its own outcome says whether it has left.
+    /// Called when the stream closes. Cancels the call unless its response was already being written; in that case
+    /// the write's outcome decides.
     void closed() {
         hold(0);
         if (isEnded) return;
@@ -193,9 +199,9 @@ final class GrpcCall implements Responder {
         listener = null;
     }
 
-    // ---- its answer
+    // ---- responses
 
-    /// Answers with an error in the service's place.
+    /// Cancels the call in the service, and responds with an error.
     void reject(Code code, String why) {
         cancel();
         method.reject(this, Statuses.of(code, why));
@@ -226,7 +232,7 @@ final class GrpcCall implements Responder {
                 rejectAsBusy("too many responses are waiting to be read (outbound-total); try again");
             else if (method != Method.RECEIVE_MESSAGE
                     && connection.smallAnswers().fits(stream, bytes)) {
-                // A receive must learn whether its messages have left.
+                // Receives are excluded, because they need to know whether their messages were written.
                 markEnded();
                 connection.smallAnswers().add(stream, parts, bytes);
             } else {
@@ -278,7 +284,7 @@ final class GrpcCall implements Responder {
         return connection.encoder().writeData(ctx, stream.id(), bytes, 0, false, ctx.newPromise());
     }
 
-    /// Protobuf writes straight into the buffer that goes to the socket, which must have room.
+    /// Serializes the messages directly into the socket buffer `bytes`, which must have enough capacity.
     static void encode(List<? extends MessageLite> parts, ByteBuf bytes) {
         try {
             for (var part : parts) {
@@ -294,7 +300,7 @@ final class GrpcCall implements Responder {
         }
     }
 
-    /// A client that is still sending is asked to stop once it has the response.
+    /// Writes the trailers that end the call. If the client is still sending, resets the stream afterwards.
     private void end(Http2Headers trailers, int answerBytes) {
         var ctx = connection.context();
         long bytes = (long) answerBytes + ANSWER_BYTES;

@@ -36,12 +36,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// Netty does the framing, header compression and flow control. The writes of one loop iteration are flushed together.
 final class GrpcConnection extends Http2ConnectionHandler {
-    /// What a client may send of a call without being asked: HTTP/2's default, which holds before any settings do.
+    /// The initial flow-control window of a stream. It is HTTP/2's default, which applies before settings are
+    /// exchanged.
     static final int WINDOW_BYTES = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcConnection.class);
 
-    /// What may be on the wire for all calls together. It costs no memory: each call has its own window.
+    /// The flow-control window of the whole connection. It costs no memory, because each stream has its own window.
     private static final int CONNECTION_WINDOW_BYTES = 8 << 20;
 
     private static final long LEAVING_PING = 1;
@@ -89,8 +90,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
         private final GrpcConnections loop;
         private final GrpcClientConnection client;
 
-        /// HTTP/2's own limit on streams is not used: above it clients let calls wait without a word, sends behind
-        /// long polls. Nor is that on resets: a client resets all calls whose deadline passes in a failover.
+        /// Configures HTTP/2 without limits on concurrent streams or resets. At a stream limit, clients silently
+        /// queue calls, so sends would wait behind long polls. And in a failover, a client resets every call whose
+        /// deadline passes.
         Builder(GrpcConnections loop, GrpcClientConnection client) {
             this.loop = loop;
             this.client = client;
@@ -106,7 +108,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
             decoderEnforceMaxRstFramesPerWindow(0, 0);
             encoderEnforceMaxRstFramesPerWindow(0, 0);
             validateHeaders(false);
-            // A client chooses the size of our header table, and error texts could fill any.
+            // Keep error texts out of our header table: the client chooses its size, and they could fill any size.
             headerSensitivityDetector((name, _) -> GrpcHeaders.isErrorText(name));
             gracefulShutdownTimeoutMillis(-1);
         }
@@ -148,7 +150,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
         super.handlerRemoved0(ctx);
     }
 
-    /// A client that resets its connection or fails in the TLS handshake is no news.
+    /// Closes the connection after an error outside HTTP/2. Connection resets and failed TLS handshakes are
+    /// routine, so they are logged only at debug level.
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
         if (Http2CodecUtil.getEmbeddedHttp2Exception(cause) != null) super.exceptionCaught(ctx, cause);
@@ -158,8 +161,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
         }
     }
 
-    /// For each frame of a closed stream, Netty would write a reset and flush it. Under overload there are tens of
-    /// thousands, and their client needs none.
+    /// Ignores errors about closed streams. Netty would write and flush a reset for each such frame; under overload
+    /// there are tens of thousands, and the client needs none.
     @Override
     public void onError(ChannelHandlerContext ctx, boolean isOutbound, Throwable cause) {
         if (ctx.channel().isActive() && !isAboutClosedStream(cause)) super.onError(ctx, isOutbound, cause);
@@ -196,12 +199,12 @@ final class GrpcConnection extends Http2ConnectionHandler {
         return smallAnswers;
     }
 
-    /// In the order in which they began.
+    /// Returns the calls in flight, oldest first.
     SequencedSet<GrpcCall> calls() {
         return calls;
     }
 
-    /// At the end of this pass.
+    /// Schedules a flush for the end of this event loop iteration.
     void flushSoon() {
         if (isFlushDue) return;
         isFlushDue = true;
@@ -226,7 +229,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
         flushSoon();
     }
 
-    /// Bytes that were held back are read now, so the client may send more.
+    /// Returns flow-control credit for buffered bytes that have now been processed, so the client may send more.
     void consumed(Http2Stream stream, int bytes) {
         try {
             if (decoder().flowController().consumeBytes(stream, bytes)) flushSoon();
@@ -240,8 +243,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
         flushSoon();
     }
 
-    /// Asks the client to make its next calls elsewhere, and closes when those in progress have ended. Calls that
-    /// are on their way are served too: the answer to a ping shows that the last one has arrived.
+    /// Shuts down gracefully: sends GOAWAY, and closes the connection once its calls have ended. Calls still in
+    /// transit are served too; the acknowledgement of a ping shows that the last one has arrived.
     void sendAway() {
         if (connection().goAwaySent()) return;
         goAway(Integer.MAX_VALUE);
@@ -257,7 +260,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
                 context().newPromise());
     }
 
-    /// Past this handler and TLS, which would wait for the calls in progress and for the client to read.
+    /// Closes the socket immediately. Bypasses this handler and TLS, which would wait for calls in flight and for
+    /// the client to read.
     void closeNow() {
         var _ = context().pipeline().firstContext().close();
     }
@@ -275,7 +279,8 @@ final class GrpcConnection extends Http2ConnectionHandler {
             countAcknowledgement(ctx);
         }
 
-        /// Netty has just written one, and would queue 10,000 for each connection.
+        /// Charges the acknowledgement that Netty has just written to the connection's memory. Netty alone would
+        /// queue up to 10,000 per connection.
         private void countAcknowledgement(ChannelHandlerContext ctx) {
             limits.countUntil(ctx.write(Unpooled.EMPTY_BUFFER));
         }

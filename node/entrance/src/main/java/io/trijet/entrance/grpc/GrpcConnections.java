@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// The gRPC connections of one event loop, with their total memory. Owned by the loop.
 final class GrpcConnections {
     private static final long RETRY_MILLIS = 5;
-    /// Waiting requests may hold so much while the node's network buffers are short.
+    /// The limit on the buffered bytes of waiting requests while the node is short of network buffers.
     private static final long SHORT_HELD_BYTES = 1 << 20;
 
     private final CallService service;
@@ -31,7 +31,7 @@ final class GrpcConnections {
     private final Clock clock;
     private final Meter meter;
     private final RejectionLog rejections;
-    /// Two budgets, so that ordinary messages do not wait behind large ones.
+    /// The budget for small requests. It is separate so that ordinary messages do not wait behind large ones.
     private final MessageBudget smallMessages;
     private final MessageBudget largeMessages;
     private final Set<GrpcConnection> open = new LinkedHashSet<>();
@@ -73,18 +73,18 @@ final class GrpcConnections {
         List.copyOf(open).forEach(action);
     }
 
-    /// Closes the connections that are too slow. Once per second.
+    /// Closes the connections that are too slow. Called once per second.
     void look() {
         forEach(connection -> connection.limits().look());
     }
 
-    /// Calls began, or ended (negative). Returns how many are in progress.
+    /// Adds `count`, which may be negative, to the number of calls in flight, and returns the new number.
     int calls(int count) {
         callCount += count;
         return callCount;
     }
 
-    /// The bytes of requests that wait for memory grew, or shrank (negative).
+    /// Adjusts the buffered bytes of requests that wait for memory; `bytes` is negative for a release.
     void held(GrpcConnection connection, long bytes) {
         if (connection.limits().heldBytes() > 0) holding.add(connection);
         else holding.remove(connection);
@@ -92,7 +92,8 @@ final class GrpcConnections {
         assert heldBytes >= 0 : "waiting requests hold " + heldBytes + " bytes";
     }
 
-    /// Rejects calls of the connection that holds most, and not the newest call, which may be any client's.
+    /// Rejects waiting calls until their buffered bytes are within the limit. Picks calls of the connection that
+    /// buffers the most, because the newest call overall could be any client's.
     void shedHeldBytes(ConnectionMemory buffers) {
         while (heldBytes > limits.heldBytes() || (heldBytes > SHORT_HELD_BYTES && buffers.isShort())) {
             var heaviest = Collections.max(
@@ -113,7 +114,7 @@ final class GrpcConnections {
         return smallMessages.hasWaiters() || largeMessages.hasWaiters() || memory.hasWaiters();
     }
 
-    /// The answers that wait for one client grew, or shrank (negative).
+    /// Adjusts the total of queued response bytes; `bytes` is negative when a write completes.
     void queued(long bytes) {
         queuedBytes += bytes;
         assert queuedBytes >= 0 : queuedBytes + " bytes are queued for clients";

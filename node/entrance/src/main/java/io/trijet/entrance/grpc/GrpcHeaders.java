@@ -34,7 +34,8 @@ final class GrpcHeaders {
             TimeUnit.MINUTES,
             TimeUnit.HOURS);
 
-    /// Clients accept 8 KiB of trailers, and a character may take nine bytes.
+    /// The maximum length of an error text. Clients accept 8 KiB of trailers, and an encoded character may take
+    /// nine bytes.
     private static final int MAX_MESSAGE_CHARS = 800;
 
     private GrpcHeaders() {}
@@ -48,13 +49,13 @@ final class GrpcHeaders {
         return MESSAGE.contentEquals(name);
     }
 
-    /// An empty text if the header is missing.
+    /// Returns the header's value, or an empty string if it is missing.
     static String text(Http2Headers request, String name) {
         var value = request.get(name);
         return value == null ? "" : value.toString();
     }
 
-    /// Up to eight digits and a unit. Empty if the client names none, or one that cannot be read.
+    /// Parses `grpc-timeout`, which has up to eight digits and a unit. Returns empty if it is missing or malformed.
     static OptionalLong timeoutNanos(Http2Headers request) {
         var text = request.get(TIMEOUT);
         if (text == null || text.length() < 2 || text.length() > MAX_TIMEOUT_DIGITS + 1) return OptionalLong.empty();

@@ -10,10 +10,11 @@ import io.trijet.config.RemotingLimits;
 /// - `calls`: calls in progress on all connections, and `connectionCalls` on one.
 public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls, int connectionCalls) {
     private static final int ROOM_FOR_PROPERTIES = 64 << 10;
-    /// A waiting call takes about a quarter of this.
+    /// The heap per permitted call, from which the call limit is derived. A waiting call uses about a quarter of
+    /// it.
     private static final int HEAP_BYTES_PER_CALL = 8 << 10;
 
-    /// `heapBytes` is the loop's part of the heap.
+    /// Derives the limits of one event loop. `heapBytes` is the loop's part of the heap.
     public static GrpcLimits of(RemotingLimits connections, int bodyBytes, long heapBytes, int connectionCalls) {
         return new GrpcLimits(
                 connections,
@@ -22,12 +23,13 @@ public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls
                 connectionCalls);
     }
 
-    /// For admitted requests up to a window, and as much again for larger ones.
+    /// Returns the budget for admitted requests that fit one flow-control window. Larger requests have a second
+    /// budget of the same size.
     long admittedBytes() {
         return connections.unfinishedBytes() / 4;
     }
 
-    /// For the first bytes of requests that wait to be admitted.
+    /// Returns the limit on the buffered bytes of requests that wait to be admitted.
     long heldBytes() {
         return connections.unfinishedBytes() / 2;
     }

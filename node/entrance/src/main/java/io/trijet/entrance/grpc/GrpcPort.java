@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The port for gRPC clients, on the node's own event loops. It is one of the `Listener`'s ports, so it rejects clients
-/// whenever the node does. Any thread.
+/// whenever the node does. Thread-safe.
 public final class GrpcPort {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcPort.class);
-    /// The heap of HTTP/2 for one connection, with a full header table.
+    /// The estimated heap size of one connection's HTTP/2 state, with a full header table.
     private static final int HTTP2_BYTES = 9 << 10;
 
     private final GrpcTls tls;
@@ -48,7 +48,7 @@ public final class GrpcPort {
             connections.put(loop, new GrpcConnections(service, limits, clock, meter, memory, loop));
     }
 
-    /// Returns the bound address. Not on an event loop.
+    /// Starts listening, and returns the bound address. Must not be called on an event loop.
     public Address listen(Listener listener, Address address) throws IOException {
         loadClasses(address);
         var bound = listener.listenWith(address, this::accept);
@@ -59,7 +59,8 @@ public final class GrpcPort {
         return bound;
     }
 
-    /// The first client often comes because another node is stopping, when this one can least afford a stalled loop.
+    /// Loads the gRPC classes in advance. The first client often connects because another node is stopping, when
+    /// this node can least afford a stalled event loop.
     private void loadClasses(Address any) {
         MessageClasses.initialise();
         var _ = GrpcConnection.of(connections.values().iterator().next(), new GrpcClientConnection(any, false));
@@ -72,7 +73,7 @@ public final class GrpcPort {
         });
     }
 
-    /// Whether a first TLS handshake would be as quick as later ones, or the attempt to make it so has failed.
+    /// Returns whether the TLS warm-up has finished, successfully or not.
     public boolean isPrepared() {
         return isPrepared;
     }
@@ -88,7 +89,7 @@ public final class GrpcPort {
         forEach(GrpcConnection::closeNow);
     }
 
-    /// The node is about to stop: clients finish what they ask and connect to another node.
+    /// Asks all clients to finish their calls and connect to another node. Called before the node stops.
     public void sendAway() {
         forEach(GrpcConnection::sendAway);
     }

@@ -28,7 +28,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// TLS for the gRPC port, with the node's certificate or else a self-signed one. Most clients require TLS and accept
-/// any certificate. `ClientPortTls` decides what clients must present. Any thread.
+/// any certificate. `ClientPortTls` decides what clients must present. Thread-safe.
 ///
 /// The first client may connect because another node has died, and its request times out after 3 s. Loading and warming
 /// up the handshake code takes seconds, so `prepare` does that in advance.
@@ -39,19 +39,20 @@ public final class GrpcTls {
     private final NodeTls tls;
     private final List<String> hosts;
 
-    /// The certificate of `context`; empty for the node's own.
+    /// The configured certificate that `context` was built with; empty if it uses a self-signed one.
     private Optional<NodeCertificate> used = Optional.empty();
 
     private @Nullable CompletableFuture<SslContext> context;
 
-    /// `hosts` are the names under which clients reach the node.
+    /// Creates the TLS setup. `hosts` are the names by which clients reach the node, for a self-signed certificate.
     public GrpcTls(NodeTls tls, List<String> hosts) {
         this.tls = tls;
         this.hosts = List.copyOf(hosts);
     }
 
-    /// The JDK ends a handshake whose server name is no host name, and the Go client sends its whole list of addresses
-    /// as one. No port of a node uses that name. For the whole process, before its first use of TLS.
+    /// Disables server name indication (SNI) for the whole process; must be called before the first use of TLS. The
+    /// JDK aborts a handshake whose server name is not a host name, and the Go client sends its whole address list
+    /// as the name. No port of a node uses SNI.
     public static void ignoreServerNames() {
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
     }
@@ -60,12 +61,13 @@ public final class GrpcTls {
         return tls.grpc().mode();
     }
 
-    /// For the long steps of handshakes.
+    /// Returns the executor for the slow steps of handshakes.
     Executor handshakes() {
         return tls.handshakes();
     }
 
-    /// Asked for each connection, so that a new certificate counts at once.
+    /// Returns the TLS context, rebuilding it if the certificate has changed. Called for each connection, so that a
+    /// new certificate takes effect immediately.
     synchronized CompletableFuture<SslContext> context() {
         var configured = tls.certificate();
         if (context == null || context.isCompletedExceptionally() || !configured.equals(used)) {
@@ -75,8 +77,8 @@ public final class GrpcTls {
         return context;
     }
 
-    /// Builds the context, and shakes hands with it once in memory. That has a thread of its own, so that the
-    /// handshakes of members do not wait for it.
+    /// Builds the context, and warms it up with one in-memory handshake. The warm-up has its own thread, so that it
+    /// does not delay handshakes between nodes.
     CompletableFuture<?> prepare() {
         return context()
                 .thenAcceptAsync(
@@ -126,7 +128,8 @@ public final class GrpcTls {
         }
     }
 
-    /// One record of the handshake, or of data once it is over.
+    /// Transfers one TLS record between the engines: a handshake record, or a data record once the handshake is
+    /// complete.
     private static void pass(SSLEngine from, SSLEngine to) throws SSLException {
         var record = ByteBuffer.allocate(from.getSession().getPacketBufferSize());
         from.wrap(ByteBuffer.allocate(1), record);

@@ -13,19 +13,19 @@ final class MessageBudget {
     private final long configuredBytes;
     private final CallMemory memory;
     private final Executor soon;
-    /// Those with waiting claims, in the order of their turns.
+    /// The shares that have waiting claims, in round-robin order.
     private final SequencedSet<Share> waiting = new LinkedHashSet<>();
     private long usedBytes;
     private boolean isRetryDue;
 
-    /// `soon` runs a task on the loop after a short delay.
+    /// Creates an empty budget. `soon` runs a task on the event loop after a short delay.
     MessageBudget(long configuredBytes, CallMemory memory, Executor soon) {
         this.configuredBytes = configuredBytes;
         this.memory = memory;
         this.soon = soon;
     }
 
-    /// The share of a new connection.
+    /// Creates the share of a new connection.
     Share share() {
         return new Share();
     }
@@ -46,7 +46,8 @@ final class MessageBudget {
         return false;
     }
 
-    /// Other loops hold the memory, so no release on this one will come.
+    /// Retries the waiting claims. Polling is needed when other loops hold the memory, since no release on this
+    /// loop will trigger a grant.
     private void retry() {
         isRetryDue = false;
         grantWaiting();
@@ -68,12 +69,13 @@ final class MessageBudget {
         }
     }
 
-    /// What one connection holds and waits for.
+    /// One connection's granted memory and waiting claims.
     final class Share {
         private final SequencedSet<Claim> claims = new LinkedHashSet<>();
         private long heldBytes;
 
-        /// `whenGranted` runs unless the claim is granted without queueing. It must not use the budget.
+        /// Claims memory for a request. If the claim is queued, `whenGranted` runs when it is granted, and must not
+        /// call back into the budget.
         Claim claim(long bytes, Runnable whenGranted) {
             var claim = new Claim(this, bytes, whenGranted);
             if (waiting.isEmpty() && fits(bytes) && MessageBudget.this.fits(bytes)) {
@@ -115,7 +117,7 @@ final class MessageBudget {
             memory.addMessage(bytes);
         }
 
-        /// Returns the memory, or stops waiting for it. Idempotent.
+        /// Releases the memory, or withdraws the claim if it is still waiting. Idempotent.
         void release() {
             if (isGranted) {
                 isGranted = false;

@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class RequestReader {
     static final int PREFIX_BYTES = 5;
 
-    /// Counted with their call: heartbeats, acknowledgements and receives never wait behind sends.
+    /// The size up to which a request needs no claim and is charged to its call, so that heartbeats,
+    /// acknowledgements and receives never wait behind sends.
     private static final int FREE_BYTES = 1 << 10;
 
-    /// A client that sends less than this of a request between two looks has stalled.
+    /// The bytes of a request that must arrive to count as progress in the stall check.
     private static final int PROGRESS_BYTES = 16 << 10;
 
     private static final byte[] NO_BYTES = {};
@@ -47,7 +48,7 @@ final class RequestReader {
     private long prefix;
     private byte[] request = NO_BYTES;
 
-    /// Of the prefix, then of the request.
+    /// The bytes read so far of the prefix or, once admitted, of the request.
     private int filled;
 
     private long admittedNanos;
@@ -59,7 +60,8 @@ final class RequestReader {
         this.call = call;
     }
 
-    /// Returns how many of the bytes are consumed. `data` is valid during the call only.
+    /// Processes received data, and returns the number of bytes consumed. `data` is valid only until this method
+    /// returns.
     int received(ByteBuf data, boolean isLast) {
         int count = data.readableBytes();
         isEndDue = isLast;
@@ -78,7 +80,7 @@ final class RequestReader {
         connection.memory().addBuffers(held.capacity() - capacity);
     }
 
-    /// The caller releases them.
+    /// Removes and returns the buffered bytes. The caller must release them.
     private ByteBuf takeHeld() {
         var bytes = held;
         held = Unpooled.EMPTY_BUFFER;
@@ -87,7 +89,7 @@ final class RequestReader {
         return bytes;
     }
 
-    /// The service has taken a request of a stream.
+    /// Starts reading the stream's next request, once the service has handled the previous one.
     void readNext() {
         if (state != State.DELIVERED) return;
         release();
@@ -104,7 +106,7 @@ final class RequestReader {
         }
     }
 
-    /// Reads as much as may be read now. The call may end at any step.
+    /// Reads as much as the current state allows. Any step may end the call.
     private void read(ByteBuf bytes) {
         while (state == State.PREFIX && bytes.isReadable()) {
             prefix = prefix << Byte.SIZE | bytes.readUnsignedByte();
@@ -164,7 +166,7 @@ final class RequestReader {
         else call.request(whole);
     }
 
-    /// Official clients offer gzip, and do not use it.
+    /// Decompresses a gzip request and delivers it. Official clients advertise gzip but do not use it.
     private void inflate(byte[] compressed) {
         try (var plain = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
             var bytes = plain.readNBytes(maxBytes() + 1);
@@ -180,7 +182,7 @@ final class RequestReader {
         claim = null;
     }
 
-    /// For how long a request has been admitted of which the client has yet to send the rest; 0 if there is none.
+    /// Returns the time since the current incomplete request was admitted, or 0 if there is none.
     long incompleteNanos() {
         return state == State.BYTES ? connection.loop().nanos() - admittedNanos : 0;
     }
@@ -189,7 +191,7 @@ final class RequestReader {
         return held.isReadable();
     }
 
-    /// The call is answered or cancelled: its memory is free, and what the client still sends is dropped. Idempotent.
+    /// Releases the memory of a completed or cancelled call, and drops any further input. Idempotent.
     void close() {
         state = State.CLOSED;
         takeHeld().release();

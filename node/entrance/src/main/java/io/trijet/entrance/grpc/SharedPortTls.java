@@ -83,7 +83,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
         var _ = channel.close();
     }
 
-    /// The client waits if the certificate is not ready yet.
+    /// Sets up TLS on the connection. Reading is paused until the TLS context is ready.
     private void secure(ChannelHandlerContext ctx) {
         ctx.channel().config().setAutoRead(false);
         var _ = tls.context()
@@ -111,7 +111,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
         return handler;
     }
 
-    /// What was read goes to the handlers that take over.
+    /// Replaces this handler with the HTTP/2 handler. Bytes already read are passed on.
     private void makeWay(ChannelHandlerContext ctx, boolean isTls) {
         var remote = ProxyHeader.clientOf(ctx.channel());
         ctx.pipeline()

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the small answers of one pass, such as those to sends and acknowledgements, into one buffer. Netty's encoder
-/// takes five buffers and their promises for each. Owned by the connection's loop.
+/// Writes the small responses of one event loop iteration, such as those to sends and acknowledgements, into one
+/// buffer. Netty's encoder needs five buffers and their promises per response. Owned by the connection's loop.
 ///
-/// Its header blocks use no dynamic table, so they are valid between any of Netty's. Every other write of the
-/// connection passes this handler and leaves after the collected answers.
+/// The header blocks use no dynamic table, so they can be interleaved with Netty's. Every other write on the connection
+/// passes through this handler, and is sent after the collected responses.
 final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     private static final int MAX_ANSWER_BYTES = 1 << 10;
     private static final int FULL_BYTES = 14 << 10;
@@ -31,7 +31,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     private static final byte[] BEGIN =
             "\u0088\u000f\u0010\u0010application/grpc".getBytes(StandardCharsets.ISO_8859_1);
 
-    /// The same for `GrpcHeaders.SUCCESS`: a literal name and value.
+    /// HPACK for `GrpcHeaders.SUCCESS`: a literal name and value.
     private static final byte[] SUCCESS = "\0\u000bgrpc-status\u00010".getBytes(StandardCharsets.ISO_8859_1);
 
     private static final int FRAMING_BYTES = 3 * Http2CodecUtil.FRAME_HEADER_LENGTH + BEGIN.length + SUCCESS.length;
@@ -39,7 +39,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
     private final GrpcConnection connection;
     private @Nullable ChannelHandlerContext context;
     private @Nullable ByteBuf collected;
-    /// What the last buffer held: the size of the next one.
+    /// The bytes written to the previous buffer, used to size the next one.
     private int lastBytes;
 
     private boolean hasDefaultTable = true;
@@ -53,7 +53,8 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         context = ctx;
     }
 
-    /// Answers the call with `parts`, which take `bytes`, and closes its stream. Only if it `fits`.
+    /// Writes the response `parts`, whose encoded size is `bytes`, and closes the stream. Requires that `fits` is
+    /// true.
     void add(Http2Stream stream, List<? extends MessageLite> parts, int bytes) {
         var target = withRoom(FRAMING_BYTES + bytes);
         frame(target, BEGIN.length, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream)
@@ -80,7 +81,8 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         else close(stream);
     }
 
-    /// Closes the stream with a frame that flow control does not hold back. Not on a connection that is leaving.
+    /// Closes the stream with RST_STREAM, which is exempt from flow control. Must not be called after GOAWAY was
+    /// sent.
     void reset(Http2Stream stream, Http2Error code) {
         frame(withRoom(Http2CodecUtil.RST_STREAM_FRAME_LENGTH), Integer.BYTES, Http2FrameTypes.RST_STREAM, 0, stream)
                 .writeInt((int) code.code());
@@ -99,13 +101,15 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         return collected.ensureWritable(bytes);
     }
 
-    /// A new size of the header table must be confirmed in the next header block, which only Netty does.
+    /// Disables this fast path if the client changes the header table size. The next header block must confirm the
+    /// new size, which only Netty's encoder does.
     void settingsRead(Http2Settings settings) {
         var size = settings.headerTableSize();
         hasDefaultTable &= size == null || size == Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE;
     }
 
-    /// A connection that is leaving must close after its last answer, which only Netty arranges.
+    /// Returns whether the response can use this fast path. It cannot after GOAWAY, because only Netty's encoder
+    /// closes the connection after the last response.
     boolean fits(Http2Stream stream, int bytes) {
         var windows = connection.encoder().flowController();
         return bytes <= MAX_ANSWER_BYTES
@@ -127,7 +131,7 @@ final class SmallAnswers extends ChannelOutboundHandlerAdapter {
         if (answers == null) return;
         collected = null;
         lastBytes = answers.readableBytes();
-        // The buffer's capacity, because that is what waits in memory.
+        // Count the buffer's capacity, because that is the memory that it holds.
         int bytes = answers.capacity();
         connection.limits().queued(bytes);
         ctx.write(answers).addListener(_ -> connection.limits().queued(-bytes));

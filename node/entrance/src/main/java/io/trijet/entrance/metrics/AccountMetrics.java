@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
 record AccountMetrics(NodeView view, MetricLines out) {
     private static final String CONSUMER_GROUP = "consumer_group";
 
-    /// `failing` are the groups that only fail.
+    /// Writes all account metrics. `failing` lists the consumer groups whose attempts to consume all fail.
     void write(List<String> failing) {
         var led = view.shards().stream()
                 .filter(shard -> shard.replication().leadership() instanceof Leadership.Leading)
@@ -39,7 +39,8 @@ record AccountMetrics(NodeView view, MetricLines out) {
                     1);
     }
 
-    /// Collects the pending resets in the same pass. A figure that is still being counted is NaN.
+    /// Writes a shard's owed messages, and collects its pending resets in `resets`. A value that is still being
+    /// counted is NaN.
     private void owed(NodeView.ShardView shard, Map<Labels, Long> resets) {
         boolean isComplete = shard.accounts().isComplete();
         var byGroup = shard.accounts().byGroup();

@@ -25,9 +25,10 @@ import java.util.function.LongSupplier;
 /// queue. Only messages stored before this process's first scrape are read. A result is remembered, within
 /// `StatisticsPart.LAG_AGES`, until the consumer group moves on.
 final class LagAges {
-    /// Until the others are read, they are as old as the first scrape, at least.
+    /// The maximum number of messages that one scrape reads for their store time. The rest are dated at the first
+    /// scrape until they are read, which understates their age.
     static final int READ_PER_SCRAPE = 64;
-    /// The time that a scrape spends on lookups. The next scrape continues where it ran out.
+    /// The time limit for one scrape's lookups. The next scrape continues where this one stopped.
     static final Duration LOOKUP_TIME = Duration.ofSeconds(2);
 
     private static final int KNOWN_BYTES = 110;
@@ -38,17 +39,18 @@ final class LagAges {
     private final long maxBytes;
     private final Map<String, LogTimeline> timelines = new ConcurrentHashMap<>();
     private final Map<TopicLag.Series, Known> known = new ConcurrentHashMap<>();
-    /// The number of lags that have had their turn for a lookup.
+    /// The index of the lag at which the next scrape resumes its lookups.
     private volatile int passedCount;
 
-    /// When a message was stored. Unless `isFinal`, it may be older.
+    /// The time at which a message was stored. Unless `isFinal` is set, the message may be older.
     private record Stored(long nanos, boolean isFinal) {
         Stored earlier(Stored other) {
             return new Stored(other.nanos - nanos < 0 ? other.nanos : nanos, isFinal && other.isFinal);
         }
     }
 
-    /// The oldest message of the lag with this fingerprint, and the last scrape that asked for it.
+    /// A cached lookup: the lag's fingerprint, the store time of its oldest message, and when a scrape last used
+    /// it.
     private record Known(long fingerprint, Stored stored, long seenNanos) {}
 
     LagAges(MemoryBudget budget, LongSupplier nanos, LongSupplier wallMillis) {
@@ -58,7 +60,7 @@ final class LagAges {
         maxBytes = StatisticsPart.LAG_AGES.limitBytes(budget);
     }
 
-    /// Notes how far the log of each shard is now.
+    /// Starts a scrape, and records the current end of each shard's log.
     Scrape begin(NodeView view, MessageLocator locator) {
         for (var shard : view.shards())
             timelines.computeIfAbsent(shard.name(), _ -> new LogTimeline()).note(nanos.getAsLong(), shard.indexedEnd());
@@ -83,7 +85,8 @@ final class LagAges {
             this.locator = locator;
         }
 
-        /// The age of the oldest message. Without a lookup in time it is that of the last one, or unknown.
+        /// Returns the age of the oldest unconsumed message. If there is no time for a lookup, uses the previous
+        /// lookup's result, or returns empty if there is none.
         OptionalDouble millis(TopicLag lag) {
             if (lag.messages() == 0) return OptionalDouble.of(0);
             var last = Optional.ofNullable(known.get(lag.series()));
@@ -105,7 +108,7 @@ final class LagAges {
                 oldest = oldest.flatMap(others ->
                         oldest(shard.getKey(), shard.getValue(), deadlineNanos).map(others::earlier));
             leftNanos = deadlineNanos - nanos.getAsLong();
-            // One that was cut short comes first next time, unless it had all the time.
+            // An interrupted lookup runs first in the next scrape, unless it already had the whole time limit.
             if (leftNanos <= 0) nextTurn = Math.max(firstTurn + 1, oldest.isPresent() ? lagCount : lagCount - 1);
             return oldest.map(stored -> new Known(lag.fingerprint(), stored, begunNanos));
         }
@@ -133,7 +136,7 @@ final class LagAges {
                     .orElse(sampled);
         }
 
-        /// All lags were asked for: forgets those that are gone.
+        /// Ends the scrape after all lags were visited, and evicts the entries of lags that no longer exist.
         void end() {
             known.values().removeIf(one -> one.seenNanos - begunNanos < 0);
             passedCount = nextTurn < lagCount ? nextTurn : 0;

@@ -18,7 +18,7 @@ final class LagMetrics {
         nodeLabels = RocketMqCounters.labels(view);
     }
 
-    /// The lines of a gauge must be adjacent, so each takes a pass over the offsets.
+    /// Writes the lag gauges. Each takes its own pass over the offsets, because a gauge's lines must be adjacent.
     void write(LagAges.Scrape ages) {
         TopicLag.forEach(
                 view,

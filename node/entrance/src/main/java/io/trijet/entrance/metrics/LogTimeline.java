@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.metrics;
 
-/// Where one shard's log ended at earlier scrapes, which dates a record by its position. Thread-safe.
+/// Samples of one shard's log end at earlier scrapes, used to estimate a record's store time from its position.
+/// Thread-safe.
 ///
-/// When it is full, it drops the sample that leaves the shortest gap relative to its age. The gaps thus grow in
-/// proportion to the age, at any uptime.
+/// When full, it drops the sample that leaves the shortest gap relative to its age. The gaps thus grow in proportion to
+/// the age, at any uptime.
 final class LogTimeline {
     private static final int MAX_SAMPLES = 1024;
     static final int HEAP_BYTES = 2 * Long.BYTES * MAX_SAMPLES;
@@ -38,7 +39,8 @@ final class LogTimeline {
         return position < ends[0];
     }
 
-    /// The time of the last sample that did not have the record yet, or of the first sample.
+    /// Returns the time of the last sample taken before the record at `position` existed, or else of the first
+    /// sample.
     synchronized long nanosBefore(long position) {
         int sample = count - 1;
         while (sample > 0 && ends[sample] > position) sample--;

@@ -5,11 +5,12 @@ import io.trijet.broker.log.QueuePlace;
 import java.util.List;
 import java.util.Optional;
 
-/// Looks up messages in this node's replicas for a scrape. A call waits for a moment at most.
+/// Looks up messages in this node's replicas for a scrape. Calls block only briefly.
 public interface MessageLocator {
-    /// See `QueuePlace.positions`; empty if the replica does not respond.
+    /// Returns the messages' log positions as `QueuePlace.positions` does, or an empty list if the replica does not
+    /// respond.
     List<Long> positions(String shard, List<QueuePlace> places);
 
-    /// Reads the message for its store time, in wall-clock milliseconds.
+    /// Reads the message and returns its store time, in wall-clock milliseconds.
     Optional<Long> storedMillis(String shard, QueuePlace place);
 }

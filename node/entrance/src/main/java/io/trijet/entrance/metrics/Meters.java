@@ -42,7 +42,7 @@ public final class Meters implements Meter {
         for (var metric : known()) if (metric.kind() == Kind.COUNTER) counters.put(metric, counter(metric));
     }
 
-    /// The metrics of all modules.
+    /// Returns the metrics of all modules.
     static List<Metric> known() {
         return Stream.<Metric[]>of(
                         StorageMetric.values(),
@@ -104,7 +104,7 @@ public final class Meters implements Meter {
                 .register(registry);
     }
 
-    /// The exported name, without the `_total` of counters.
+    /// Returns the exported name, without the `_total` suffix of counters.
     static String name(Metric metric) {
         var room = metric.getClass().getSimpleName().replaceFirst("Metrics?$", "");
         if (room.isEmpty())

@@ -18,7 +18,7 @@ final class MetricLines {
         this.out = out;
     }
 
-    /// A metric whose name ends with `_total` is a counter, and any other a gauge.
+    /// Writes one sample. A metric whose name ends with `_total` is declared a counter, and any other a gauge.
     void write(String name, String help, Labels labels, double value) {
         var type = name.endsWith("_total") ? "counter" : "gauge";
         if (!name.equals(begun)) print("# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n");

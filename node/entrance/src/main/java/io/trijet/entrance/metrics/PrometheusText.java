@@ -29,8 +29,8 @@ public final class PrometheusText {
         JvmMetrics.builder().register(registry);
     }
 
-    /// Writes the counters and, if there is one, the metrics of the node's view. `isReady` as `/health/ready` says.
-    /// `failing` are the consumer groups that only fail.
+    /// Writes the registered metrics and, if `view` is present, the metrics derived from it. `isReady` is the state
+    /// of `/health/ready`. `failing` lists the consumer groups whose attempts to consume all fail.
     public void write(
             Optional<NodeView> view, boolean isReady, List<String> failing, MessageLocator locator, OutputStream out)
             throws IOException {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// The node's counters, exported again under RocketMQ's metric names so that dashboards built for RocketMQ show data.
 /// They are per node, without the labels `topic` and `consumer_group`.
 final class RocketMqCounters {
-    /// The usual name, without `_total`, of what each counter is in RocketMQ.
+    /// The counters to export, keyed by their RocketMQ name without `_total`.
     private static final Map<String, Metric> NAMES = new TreeMap<>(Map.of(
             "rocketmq_messages_in", BrokerMetric.MESSAGES_IN,
             "rocketmq_messages_out", BrokerMetric.MESSAGES_OUT,
@@ -27,7 +27,7 @@ final class RocketMqCounters {
 
     private RocketMqCounters() {}
 
-    /// `own` has the counters under their own names.
+    /// Returns the counters in `own` that have a RocketMQ equivalent, under RocketMQ's names.
     static List<MetricSnapshot> of(MetricSnapshots own, NodeView view) {
         var labels = labels(view);
         var found = new ArrayList<MetricSnapshot>();
@@ -41,7 +41,7 @@ final class RocketMqCounters {
         return found;
     }
 
-    /// What RocketMQ's metrics say of the node that they are from.
+    /// Returns the labels that identify the node in RocketMQ's metrics.
     static Labels labels(NodeView view) {
         return Labels.of(
                 "cluster",

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /// The messages of a topic that a consumer group has yet to consume, over all shards. Not shared between scrapes.
 final class TopicLag {
-    /// The labels of its metrics.
+    /// The labels that identify a lag's time series.
     record Series(String group, String topic) {}
 
     private final Series series;
@@ -25,7 +25,7 @@ final class TopicLag {
         this.series = series;
     }
 
-    /// Visits all by group and topic, and holds only those of one group at a time.
+    /// Visits every lag, ordered by group and topic. Only one group's lags are in memory at a time.
     static void forEach(NodeView view, Consumer<TopicLag> visitor) {
         var groups = new TreeSet<String>();
         for (var shard : view.shards()) groups.addAll(shard.state().groupsWithOffsets());
@@ -62,12 +62,12 @@ final class TopicLag {
         return inFlight;
     }
 
-    /// By shard, the oldest unconsumed message of each queue that has one.
+    /// Returns the oldest unconsumed message of each lagging queue, by shard.
     Map<String, List<QueuePlace>> oldest() {
         return oldest;
     }
 
-    /// A hash of `oldest`.
+    /// Returns a hash of `oldest`.
     long fingerprint() {
         return fingerprint;
     }

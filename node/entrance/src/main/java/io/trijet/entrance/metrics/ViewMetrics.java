@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /// Metrics that a scrape reads from the node's view: positions, lag, roles, and those of RocketMQ's exported metrics
 /// that have the same meaning, under RocketMQ's names. Not shared between scrapes.
 public final class ViewMetrics {
-    /// Those of a meter that are replaced: they would be wrong on a node with several groups, or after one has led.
+    /// The names of `Meter` gauges that are computed from the view instead. The recorded values would be wrong on a
+    /// node with several shards, or after a shard loses leadership.
     static final Set<String> REPLACED = Stream.of(
                     StorageMetric.DAMAGED_RANGES,
                     ReplicationMetric.SAFE_END,
@@ -93,7 +94,8 @@ public final class ViewMetrics {
         gauge("trijet_node_role", "1 for this node's role.", leads ? 0 : 1, labels.add("role", "follower"));
     }
 
-    /// Only the leader knows the other replicas' progress; other nodes report themselves.
+    /// Adds the gauges per replica. Only the leader knows the other replicas' progress; a follower reports only its
+    /// own.
     private void replicas(ReplicationView view) {
         boolean leads = view.leadership() instanceof Leadership.Leading;
         var shardLabels = Labels.of("group", view.shard());
@@ -129,7 +131,7 @@ public final class ViewMetrics {
         }
     }
 
-    /// Gauges of the node as a whole, to which each broker name has a part.
+    /// Adds the node-wide gauges that aggregate over all shards.
     private void sums() {
         long damaged = 0;
         long safeEnds = 0;
@@ -144,8 +146,8 @@ public final class ViewMetrics {
         gauge(ReplicationMetric.TERM, term);
     }
 
-    /// The same of the broker names that this node leads. In a meter, one that stops leading would leave its last
-    /// value behind.
+    /// Adds the gauges that aggregate over the shards that this node leads. A `Meter` gauge would keep its last
+    /// value after leadership is lost.
     private void leaderSums() {
         long unsafe = 0;
         long furthestLag = 0;
@@ -171,7 +173,7 @@ public final class ViewMetrics {
         gauge(Meters.name(metric), metric.meaning(), value, Labels.EMPTY);
     }
 
-    /// RocketMQ counts per node, so the values of several groups are added up.
+    /// Adds RocketMQ's gauges. They are per node, so the values of all shards are summed.
     private void rocketMq() {
         boolean leads = false;
         double toFlush = 0;

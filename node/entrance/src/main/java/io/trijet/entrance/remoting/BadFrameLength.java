@@ -5,15 +5,16 @@ import io.trijet.runtime.metrics.ServerMetric;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Why a connection is closed whose next four bytes are no valid frame length. They are usually the greeting of another
-/// protocol. Pure.
+/// The reason for closing a connection whose next four bytes are not a valid frame length. They are usually the start
+/// of another protocol's handshake. Pure.
 record BadFrameLength(ServerMetric metric, String why) {
     private static final byte TLS_HANDSHAKE = 0x16;
 
-    /// A length above so many times the limit is taken for garbage, not for a frame.
+    /// The multiple of the frame limit at which a length is treated as garbage instead of an oversized frame.
     private static final int MAX_TIMES_TOO_LONG = 16;
 
-    /// True for a value that no RocketMQ client sends as a frame's length. `isFirst`: the connection begins with it.
+    /// Returns whether no RocketMQ client would send this frame length. `isFirst` is true for the connection's
+    /// first bytes.
     static boolean isGarbage(int length, boolean isFirst, int frameBytes) {
         boolean isTooLong = length > frameBytes - Integer.BYTES;
         return length <= 0 || (isTooLong && (isTls(length, isFirst) || length / MAX_TIMES_TOO_LONG >= frameBytes));

@@ -39,23 +39,24 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
     private final Meter meter;
     private final RejectionLog rejections;
     private final FrameRejections frameRejections;
-    /// Null until the channel is active.
+    /// The handler's context; null until the channel is active.
     private @Nullable ChannelHandlerContext context;
     private boolean receivedAny;
     private boolean closing;
-    /// The connection is closed for its unread answers: further ones are dropped.
+    /// Whether the connection was closed for too many unread responses. Further responses are dropped.
     private boolean isOverflowed;
     /// Bytes of a rejected frame that have not arrived yet.
     private long rejectedBytes;
     private long unfinishedBytes;
     private long unfinishedSinceNanos = COMPLETE;
     private boolean paused;
-    /// Requests are paused because too many answers wait for all clients together, and some for this one.
+    /// Whether reading is paused because too many responses are queued across all clients, including some for this
+    /// one.
     private boolean isCrowded;
-    /// Requests are queued for the loop's next pass, or until the connection's window opens.
+    /// Whether requests are waiting for the loop's next pass, or for the connection's window to open.
     private boolean isQueued;
 
-    /// The window was open when the next frame began.
+    /// Whether the connection's window was open when the current frame started to arrive.
     private boolean isInWindow;
     private long notedQueuedBytes;
     private long lastUsedNanos;
@@ -106,21 +107,22 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         else if (received > 0 && !isQueued && !closing) readInTurns();
     }
 
-    /// Frees the buffer at once. When clients disconnect, Netty reads all their sockets to the end, paused or not,
-    /// before it runs the tasks that close them.
+    /// Discards the input buffer immediately. When clients disconnect, Netty reads all their sockets to the end,
+    /// paused or not, before it runs the tasks that close them.
     private void dropInput() {
         closing = true;
         readAgain();
     }
 
-    /// Parts of frames take the loop's time too: thousands of sockets could otherwise fill a pass for seconds.
+    /// Applies fair scheduling to reads of partial frames. Otherwise thousands of sockets could stretch one pass of
+    /// the loop to seconds.
     private void readInTurns() {
         isQueued = !clients.turns().mayGoOn(this);
         if (isQueued) connection.reading(false);
     }
 
-    /// Netty's decoder would request more bytes whenever it produced no message, which is always the case
-    /// here; reading would then continue while it should pause.
+    /// Overridden so that reading can pause. Netty's decoder requests more bytes whenever it produced no message,
+    /// which is always the case here.
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();
@@ -155,7 +157,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         return !isQueued;
     }
 
-    /// Asked when a frame begins, so that the rest of a large one waits in the socket.
+    /// Returns whether the connection's window admits the frame, and pauses reading if not. Checked at the start of
+    /// a frame, so that the rest of a large one stays in the socket.
     private boolean fitsWindow() {
         if (isQueued) return false;
         if (!isInWindow) isInWindow = connection.window().isOpen();
@@ -181,8 +184,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         connection.reading(connection.isLeaving() || (!isCrowded && !isQueued));
     }
 
-    /// False while too many answers wait for this client: its requests then wait too, until
-    /// `channelWritabilityChanged`.
+    /// Returns true while too many responses are queued, so that the client must read them before more of its
+    /// requests are handled. `channelWritabilityChanged` or the periodic check resumes them.
     private boolean mustRead() {
         long queued = noteQueued();
         boolean wasCrowded = isCrowded;
@@ -192,14 +195,15 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         return isCrowded || queued > limits.pauseBytes();
     }
 
-    /// Answers to pops and forwarded requests come later, when a pause in reading no longer stops them.
+    /// Returns whether a response may be queued, and closes the connection if its limit is exceeded. Pausing reads
+    /// is not enough, because responses to pops and forwarded requests are produced later.
     private boolean hasRoom(long bytes) {
         if (copiedBytes() > limits.outboundBytes()) overflow();
         else if (!isOverflowed) clients.copying(bytes, limits.maxCopiedBytes());
         return !isOverflowed;
     }
 
-    /// The memory of the answers that wait for this client.
+    /// Returns the memory held by the responses queued for this client.
     long copiedBytes() {
         return isOverflowed ? 0 : outbox.copiedBytes();
     }
@@ -209,7 +213,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         isOverflowed = true;
     }
 
-    /// Bytes that wait for this client, as last reported to the loop's sum.
+    /// Returns the bytes queued for this client, and updates the event loop's total.
     private long noteQueued() {
         long queued = outbox.queuedBytes();
         clients.queued(queued - notedQueuedBytes);
@@ -229,7 +233,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         }
     }
 
-    /// Waits for the header, answers, and drops the rest without storing it.
+    /// Rejects an oversized frame: waits for its header, responds with an error, and discards the rest without
+    /// buffering it.
     private void rejectTooLong(ByteBuf in, int length) {
         if (in.readableBytes() < FrameCodec.PREFIX_BYTES) return;
         int headBytes = FrameHead.bytes(firstOf(in, FrameCodec.PREFIX_BYTES));
@@ -269,12 +274,12 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         if (grown > 0) clients.rejectHeaviest(limits.unfinishedBytes());
     }
 
-    /// Received bytes that are not processed yet.
+    /// Returns the number of bytes received but not yet processed.
     long unfinishedBytes() {
         return unfinishedBytes;
     }
 
-    /// Unfinished frames hold too many bytes together, and this client's hold the most.
+    /// Closes the connection because incomplete frames exceed their total limit and this client holds the most.
     void rejectAsHeaviest() {
         reject(
                 ServerMetric.CLIENT_INBOUND_FULL,
@@ -330,8 +335,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairScheduler.
         }
     }
 
-    /// Processes bytes that were received but not handled yet. On the loop, and not from within such a call. A
-    /// handler before this one would not pass on a read without new bytes.
+    /// Processes bytes that were received but not yet handled. Must run on the loop, and not during decoding. Calls
+    /// this handler directly, because earlier handlers would not pass on an empty read.
     private void readAgain() {
         var known = context;
         if (known == null || known.isRemoved()) return;

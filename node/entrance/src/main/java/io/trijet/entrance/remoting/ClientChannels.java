@@ -21,7 +21,7 @@ final class ClientChannels {
     private final LinkedHashSet<ClientChannel> open = new LinkedHashSet<>();
     private long unfinishedBytes;
     private long queuedBytes;
-    /// An upper bound, which is made exact when it reaches the limit.
+    /// An upper bound on the memory of all queued responses; recomputed exactly when it exceeds the limit.
     private long copiedBytes;
     private boolean looking;
 
@@ -51,7 +51,7 @@ final class ClientChannels {
         for (var client : new ArrayList<>(open)) client.shutOut();
     }
 
-    /// An incomplete frame grew by `bytes`, or ended (negative).
+    /// Adjusts the total size of incomplete frames; `bytes` is negative when a frame ends.
     void unfinished(long bytes) {
         unfinishedBytes += bytes;
         assert unfinishedBytes >= 0 : "unfinished frames hold " + unfinishedBytes + " bytes";
@@ -67,7 +67,7 @@ final class ClientChannels {
         return unfinishedBytes;
     }
 
-    /// The answers that wait for one client grew by `bytes`, or shrank (negative).
+    /// Adjusts the total of queued response bytes; `bytes` may be negative.
     void queued(long bytes) {
         queuedBytes += bytes;
         assert queuedBytes >= 0 : queuedBytes + " bytes are queued for clients";
@@ -77,8 +77,8 @@ final class ClientChannels {
         return queuedBytes;
     }
 
-    /// A response is about to be copied for a client. If the copies take more than `maxBytes`, the connection with
-    /// the most queued bytes is closed.
+    /// Called before a response is copied into a client's queue. If all queued copies exceed `maxBytes`, closes the
+    /// connections that hold the most.
     void copying(long bytes, long maxBytes) {
         if (copiedBytes > maxBytes)
             copiedBytes = open.stream().mapToLong(ClientChannel::copiedBytes).sum();

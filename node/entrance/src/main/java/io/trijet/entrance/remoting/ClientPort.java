@@ -29,7 +29,7 @@ final class ClientPort {
     private final ServerBootstrap bootstrap;
     private final EventLoop owner;
     private final Meter meter;
-    /// Also read by the thread that calls `cutOff`.
+    /// The listening socket; null while closed. Also read by the thread that calls `cutOff`.
     private volatile @Nullable Channel socket;
 
     private boolean isWanted = true;
@@ -38,7 +38,7 @@ final class ClientPort {
     private boolean isBinding;
     private volatile Optional<String> trouble = Optional.empty();
 
-    /// `socket` is bound to `address`, which has its real port.
+    /// Wraps a socket that is already bound to `address`, which must contain the actual port number.
     ClientPort(Address address, Channel socket, ServerBootstrap bootstrap, EventLoop owner, Meter meter) {
         this.address = address;
         this.socket = socket;
@@ -47,12 +47,12 @@ final class ClientPort {
         this.meter = meter;
     }
 
-    /// Why it is closed although it should be open. Any thread.
+    /// Returns the reason if the port should be open but could not be reopened. Thread-safe.
     Optional<String> trouble() {
         return trouble;
     }
 
-    /// Any thread.
+    /// Closes the port until `open` is called. Thread-safe.
     void shut() {
         owner.execute(() -> {
             isWanted = false;
@@ -61,7 +61,7 @@ final class ClientPort {
         });
     }
 
-    /// Any thread.
+    /// Reopens the port after `shut`. Thread-safe.
     void open() {
         owner.execute(() -> {
             isWanted = !hasEnded;
@@ -69,7 +69,7 @@ final class ClientPort {
         });
     }
 
-    /// Makes the kernel refuse connections even if the port's own loop is blocked. Any thread.
+    /// Makes the kernel refuse connections even if the port's own loop is blocked. Thread-safe.
     void cutOff() {
         var open = socket;
         if (open != null) SocketShutdown.ofListening(open);
@@ -79,7 +79,7 @@ final class ClientPort {
         });
     }
 
-    /// Opens the port again after `cutOff`, unless it is shut. Any thread.
+    /// Reopens the port after `cutOff`, unless it is shut. Thread-safe.
     void restore() {
         owner.execute(() -> {
             isCutOff = false;
@@ -87,7 +87,7 @@ final class ClientPort {
         });
     }
 
-    /// Closes it finally, and waits until the socket is closed. Not on an event loop.
+    /// Closes the port permanently, and waits for the socket to close. Must not be called on an event loop.
     void end() {
         Promise<Boolean> closed = owner.newPromise();
         owner.execute(() -> {

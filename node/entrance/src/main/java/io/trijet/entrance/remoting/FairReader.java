@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a connection of another protocol take turns with the loop's other clients, piece by piece.
+/// Applies the `FairScheduler` to a connection of another protocol, such as gRPC, by passing its input on in chunks.
 ///
-/// Without it, each flooding connection could fill a pass with a megabyte of small calls, and delay the heartbeats.
-/// Owned by the connection's loop.
+/// Otherwise each flooding connection could fill a pass of the loop with a megabyte of small calls, and delay the
+/// heartbeats. Owned by the connection's loop.
 final class FairReader extends ChannelDuplexHandler implements FairScheduler.Client {
     static final int PIECE_BYTES = 16 << 10;
 
@@ -23,12 +23,12 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
     private final SendBacklog backlog;
     private final LongSupplier nanos;
 
-    /// Not empty exactly while the connection waits for its turn.
+    /// The input not yet passed on; non-empty exactly while the connection waits for its turn.
     private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>(1);
 
     private @Nullable ChannelHandlerContext context;
 
-    /// This handler, and not a later one, has turned reading off.
+    /// Whether this handler, rather than a later one, turned auto-read off.
     private boolean hasPaused;
 
     FairReader(FairScheduler turns, ConnectionMemory memory, SendBacklog backlog, LongSupplier nanos) {
@@ -76,7 +76,7 @@ final class FairReader extends ChannelDuplexHandler implements FairScheduler.Cli
         hasPaused = false;
     }
 
-    /// Decoders ask for more whenever reading is off.
+    /// Suppresses reads while input is queued, because decoders request more bytes whenever auto-read is off.
     @Override
     public void read(ChannelHandlerContext ctx) {
         if (unread.isEmpty()) ctx.read();

@@ -29,12 +29,12 @@ final class FairScheduler {
 
     /// A client that waits for its turn.
     interface Client {
-        /// Continues with its requests as long as `mayGoOn` allows.
+        /// Resumes handling the client's requests, for as long as `mayGoOn` allows.
         void goOn();
     }
 
-    /// The loop's passes: `atEnd` runs a task at the end of this one, `inNext` in the next, after the sockets that are
-    /// ready then.
+    /// Executors tied to the event loop's passes. `atEnd` runs a task at the end of the current pass; `inNext` runs
+    /// it in the next pass, after the ready sockets.
     record Passes(Executor atEnd, Executor inNext) {
         static Passes of(SingleThreadEventLoop loop) {
             return new Passes(loop::executeAfterEventLoopIteration, loop);
@@ -46,7 +46,7 @@ final class FairScheduler {
         this.passes = passes;
     }
 
-    /// True if one more request of `client` may be handled. If not, its `goOn` is called later.
+    /// Returns whether one more request of `client` may be handled now. If not, its `goOn` is called later.
     boolean mayGoOn(Client client) {
         long now = clock.nanos();
         if (!isCounting) count(now);
@@ -74,7 +74,7 @@ final class FairScheduler {
 
     private void serveWaiting() {
         count(clock.nanos());
-        // Clients that are not done by then queue behind these for the next pass.
+        // Serve each waiting client at most once; one that is not done queues again for the next pass.
         for (int left = waiting.size(); left > 0 && clock.nanos() - passNanos <= PASS_NANOS; left--) {
             current = null;
             waiting.remove().goOn();

@@ -22,8 +22,9 @@ final class FrameRejections {
         this.log = log;
     }
 
-    /// Answers the sender of the frame, of which at least the header is present; one-way requests and
-    /// responses are dropped. False if the request cannot be identified: then the connection must be closed.
+    /// Sends an error response for a frame, of which at least the header must be present. One-way requests and
+    /// responses are just dropped. Returns false if the request cannot be identified; the caller must then close
+    /// the connection.
     boolean reject(MemorySegment frame, String why, Connection connection) {
         var head = FrameHead.read(frame);
         if (head.isEmpty()) return false;

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 /// `open`; `cutOff` does the same while an event loop is blocked, until `restore`.
 public final class Listener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
-    /// The heap of a socket with the handlers of the remoting protocol.
+    /// The estimated heap size of a socket and its remoting handlers.
     private static final int CONNECTION_BYTES = 2 << 10;
 
     private final EventLoops loops;
@@ -64,7 +64,7 @@ public final class Listener implements AutoCloseable {
     private volatile boolean isShut;
     private volatile boolean isCutOff;
 
-    /// `openFiles`: the current limit of open files of this process.
+    /// Creates a listener without ports. `openFiles` supplies the process's current limit of open files.
     public Listener(
             EventLoops loops,
             RemotingLimits limits,
@@ -88,7 +88,7 @@ public final class Listener implements AutoCloseable {
         }
     }
 
-    /// Why fewer clients are accepted than `max-connections` says.
+    /// Returns an explanation if the open-file limit allows fewer clients than `max-connections`.
     public Optional<String> shortage() {
         long max = limits.connectionsWith(openFiles.getAsLong());
         return max < limits.connections() ? Optional.of(limitText(max)) : Optional.empty();
@@ -105,12 +105,12 @@ public final class Listener implements AutoCloseable {
         return listen(address, handler, loops.group());
     }
 
-    /// Like `listen`, with another handler for the frames, and with its connections on some of the loops only.
+    /// Listens on an address with its own frame handler, and runs its connections only on the event loops `on`.
     public Address listen(Address address, FrameHandler own, EventLoopGroup on) throws IOException {
         return listen(address, bootstrap(channel -> accept(channel, own), on));
     }
 
-    /// Like `listen`, for another protocol: `setUp` gets each connection that is admitted, on its loop.
+    /// Listens on an address for another protocol. `setUp` is called with each admitted connection, on its loop.
     public Address listenWith(Address address, BiConsumer<Channel, SendBacklog> setUp) throws IOException {
         Consumer<Channel> takeTurns = channel -> {
             var backlog = new SendBacklog();
@@ -167,7 +167,8 @@ public final class Listener implements AutoCloseable {
         return limits.proxies().stream().anyMatch(range -> range.contains(host));
     }
 
-    /// Clients may have been shut out meanwhile.
+    /// Waits for the PROXY header and then sets up the connection, unless the node has started to reject clients
+    /// meanwhile.
     private void awaitHeader(Channel channel, Consumer<Channel> setUp) {
         ProxyHeader.expect(
                 channel,
@@ -189,7 +190,7 @@ public final class Listener implements AutoCloseable {
         return true;
     }
 
-    /// Closes the ports and every connection, so that clients fail fast and try another node. Any thread.
+    /// Closes the ports and every connection, so that clients fail fast and try another node. Thread-safe.
     public void shut() {
         // Set first, so that a connection being accepted is either rejected or closed with the others.
         isShut = true;
@@ -197,14 +198,14 @@ public final class Listener implements AutoCloseable {
         clients.forEach((loop, ofLoop) -> loop.execute(ofLoop::shutOut));
     }
 
-    /// Opens the ports again, each as soon as it is free. Any thread.
+    /// Reopens the ports, each as soon as it is free. Thread-safe.
     public void open() {
         isShut = false;
         ports.forEach(ClientPort::open);
     }
 
-    /// An event loop is blocked: refuses new connections and ends existing ones without using the loops. Any
-    /// thread.
+    /// Refuses new connections and ends existing ones without using the event loops. Called when a loop is blocked.
+    /// Thread-safe.
     public void cutOff() {
         isCutOff = true;
         ports.forEach(ClientPort::cutOff);
@@ -212,13 +213,13 @@ public final class Listener implements AutoCloseable {
         counts.meter().add(ServerMetric.EVENT_LOOPS_BLOCKED, 1);
     }
 
-    /// The loops run again: opens the ports, unless they are shut. Any thread.
+    /// Reopens the ports after `cutOff`, unless they are shut. Called when the event loops run again. Thread-safe.
     public void restore() {
         isCutOff = false;
         ports.forEach(ClientPort::restore);
     }
 
-    /// Why a port is closed that should be open. Any thread.
+    /// Returns the reason if a port should be open but could not be reopened. Thread-safe.
     public Optional<String> trouble() {
         return ports.stream().map(ClientPort::trouble).flatMap(Optional::stream).findFirst();
     }
@@ -267,12 +268,12 @@ public final class Listener implements AutoCloseable {
                         "this port requires TLS: start the client with tls.enable=true");
     }
 
-    /// Any thread.
+    /// Returns whether any client is connected. Thread-safe.
     public boolean hasClients() {
         return open.get() > 0;
     }
 
-    /// Accepts no new connections; open ones stay.
+    /// Stops accepting connections. Existing connections stay open.
     public void stopAccepting() {
         ports.forEach(ClientPort::end);
     }

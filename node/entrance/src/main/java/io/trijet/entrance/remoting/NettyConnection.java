@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 final class NettyConnection implements Connection, SendBacklog.Source {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
     private static final Duration LINGERS = Duration.ofSeconds(1);
-    /// A response up to this size changes threads on the heap, where its request took as much.
+    /// The size up to which a response from another thread is passed as an uncounted heap copy; its request used as
+    /// much heap.
     private static final int SMALL_BYTES = 512;
 
     private final Channel channel;
@@ -79,7 +80,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         }
     }
 
-    /// Passes a copy to the loop in a counted buffer: one pass of another loop may produce thousands.
+    /// Copies a response into a buffer that is charged to the connection, and passes it to the socket's loop. One
+    /// pass of another loop may produce thousands of responses.
     private void handOver(MemorySegment head, List<MemorySegment> body) {
         int size = Math.toIntExact(head.byteSize()
                 + body.stream().mapToLong(MemorySegment::byteSize).sum());
@@ -109,15 +111,16 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         if (isAdded) outbox.addBorrowed(body, whenDone);
     }
 
-    /// False if the bytes are dropped, and all that follow them.
+    /// Queues the bytes for writing. Returns false if they are dropped, in which case all later bytes are dropped
+    /// too.
     private boolean add(MemorySegment bytes) {
         if (memory.isClosing() || !hasRoom.test(bytes.byteSize())) return false;
         outbox.add(bytes);
         return true;
     }
 
-    /// `room` is asked before so many bytes are copied. Once it says no it closes the connection, and never says yes
-    /// again. On the loop.
+    /// Sets the check that is called with the size of each response before it is copied. Once `room` returns false,
+    /// it must close the connection and keep returning false. Must be called on the loop.
     void limitWith(LongPredicate room) {
         hasRoom = room;
     }
@@ -142,12 +145,12 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         });
     }
 
-    /// Pauses or continues reading from the client. On the loop.
+    /// Pauses or resumes reading from the client. Must be called on the loop.
     void reading(boolean isOn) {
         channel.config().setAutoRead(isOn && channel.isWritable());
     }
 
-    /// True once the client has been asked to disconnect; its further input is ignored.
+    /// Returns true once the client has been asked to disconnect; its further input is ignored.
     boolean isLeaving() {
         return isLeaving.get();
     }
@@ -164,8 +167,8 @@ final class NettyConnection implements Connection, SendBacklog.Source {
         });
     }
 
-    /// Like `sendAway`, but works while the socket's loop is blocked: the client is notified at once. The loop
-    /// closes the socket when it runs again, and drops what the client has sent meanwhile. Any thread.
+    /// Disconnects like `sendAway`, but notifies the client immediately even if the socket's loop is blocked. The
+    /// loop closes the socket when it runs again, and drops what the client has sent meanwhile. Thread-safe.
     void cutOff() {
         sendAway();
         SocketShutdown.ofOutput(channel);

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 public final class ProxyHeader extends ChannelInboundHandlerAdapter {
     private static final AttributeKey<Address> CLIENT = AttributeKey.valueOf("client");
 
-    /// Cloud load balancers add a few fields of their own.
+    /// The maximum size of the header's extension fields (TLVs). Cloud load balancers add a few.
     private static final int MAX_EXTENSION_BYTES = 4096;
 
     private final Runnable whenRead;
@@ -44,8 +44,8 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
                         TimeUnit.NANOSECONDS);
     }
 
-    /// `whenRead` adds the handlers that take over. If the connection is closed instead, `whenRejected` receives the
-    /// reason.
+    /// Installs the handlers that read the header. Afterwards, `whenRead` adds the protocol's handlers. If the
+    /// connection is rejected instead, `whenRejected` receives the reason.
     static void expect(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRejected) {
         channel.pipeline()
                 .addLast(
@@ -53,7 +53,7 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
                         new ProxyHeader(channel, within, whenRead, whenRejected));
     }
 
-    /// The client's address as reported by a load balancer, or else the socket's remote address.
+    /// Returns the client's address as reported by a load balancer, or else the socket's remote address.
     public static Address clientOf(Channel channel) {
         var reported = channel.attr(CLIENT).get();
         if (reported != null) return reported;
@@ -71,7 +71,8 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// A header without an IP address is that of the load balancer's own health check.
+    /// Records the client's address, and replaces this handler with the protocol's handlers. A header without an IP
+    /// address comes from the load balancer's own health check.
     private void makeWay(ChannelHandlerContext ctx, HAProxyMessage header) {
         var protocol = header.proxiedProtocol();
         boolean isTcp = protocol == HAProxyProxiedProtocol.TCP4 || protocol == HAProxyProxiedProtocol.TCP6;

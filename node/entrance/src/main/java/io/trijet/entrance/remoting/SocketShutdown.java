@@ -17,12 +17,12 @@ final class SocketShutdown {
 
     private SocketShutdown() {}
 
-    /// The other end sees the end of the stream.
+    /// Shuts down a connection's output, so that the peer sees the end of the stream.
     static void ofOutput(Channel connected) {
         shutdown(connected, false);
     }
 
-    /// The kernel refuses new connections.
+    /// Shuts down a listening socket, so that the kernel refuses new connections.
     static void ofListening(Channel listening) {
         shutdown(listening, true);
     }
@@ -32,7 +32,7 @@ final class SocketShutdown {
         try {
             socket.shutdown(alsoInput, true);
         } catch (IOException e) {
-            // One of the ends has closed it meanwhile.
+            // This node or the peer has already closed the socket.
             LOG.debug("socket shutdown failed channel={}", channel, e);
         }
     }
