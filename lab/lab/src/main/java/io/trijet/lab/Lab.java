@@ -61,7 +61,7 @@ import java.util.TreeMap;
 
 /// A running lab: it locks its directory, serves HTTP and supervises its nodes. Closing it stops all of them.
 public final class Lab implements AutoCloseable {
-    /// Below the data directory: what other clusters keep while they run.
+    /// The subdirectory of the data directory that holds the files of temporary clusters while they run.
     private static final String OTHERS = "other-clusters";
     private static final Duration BALANCER_READY = Duration.ofMinutes(2);
     private static final Duration LEAVING = Duration.ofSeconds(5);
@@ -73,9 +73,8 @@ public final class Lab implements AutoCloseable {
     private final Front front;
     private final Optional<BuiltInBalancer> balancer;
 
-    /// Settings of a lab: its data directory, its ports and who may come in, how it starts nodes,
-    /// how it forms a cluster where there is none, how it looks after one, and where its load balancer
-    /// listens, if it has one.
+    /// The settings of a lab: its data directory, ports, listen address and access rules, the node command, the
+    /// options for creating and for supervising a cluster, and the load balancer's ports, if it has one.
     public record Settings(
             Path data,
             PortPlan ports,
@@ -85,22 +84,22 @@ public final class Lab implements AutoCloseable {
             Care care,
             Optional<OneAddress> oneAddress) {}
 
-    /// Settings of a new cluster, besides its mode.
-    /// Without `shardCount` it has as many broker names as the mode usually has.
+    /// The settings of a new cluster, other than its mode. `shardCount` defaults to the mode's number of broker
+    /// names.
     public record Forming(ClusterPlan.Flush flush, Optional<Integer> shardCount, ClusterSecurity.Options security) {
         ClusterShape shape(ClusterMode mode) {
             return new ClusterShape(mode, mode.defaultNodes(), shardCount.orElse(mode.defaultShards()), flush);
         }
     }
 
-    /// Care for the nodes: whether hung ones are killed, dead ones started again,
-    /// and members talk through relays that can break what is between them.
+    /// The supervision options: whether hung nodes are killed, crashed nodes are restarted, and members connect
+    /// through relays that can inject network faults.
     public record Care(boolean watchdog, boolean restarts, boolean relays) {}
 
     /// Parts of the lab that serve callers, or that observe the cluster on threads of their own.
     private record Front(
             LabServer server, Watch watch, EventStream events, ToolRunner errands, Optional<Watchdog> watchdog) {
-        /// Nothing is begun any more.
+        /// Stops these parts, so that no new work starts.
         void close() {
             watchdog.ifPresent(Watchdog::close);
             watch.close();
@@ -125,7 +124,7 @@ public final class Lab implements AutoCloseable {
         this.front = front;
     }
 
-    /// Opens the lab with no node running. With `fresh` what lies in the directory is discarded first.
+    /// Opens the lab without starting any node. If `fresh` is set, first discards the directory's existing cluster.
     public static Lab open(Settings settings, boolean fresh) throws ClusterException, InterruptedException {
         var held = hold(settings.data());
         try {
@@ -209,7 +208,7 @@ public final class Lab implements AutoCloseable {
         return new Front(server, watch, events, errands, watchdog);
     }
 
-    /// The directory is one lab's at a time.
+    /// Locks the data directory, so that only one lab uses it at a time.
     private static FileChannel hold(Path data) throws ClusterException {
         try {
             Files.createDirectories(data);
@@ -242,14 +241,14 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    /// Forms the cluster if there is none and starts all its nodes. They are ready on return.
+    /// Creates the cluster if there is none, starts all its nodes, and waits until they are ready.
     public ClusterPlan startAll(ClusterPlan wanted) throws ClusterException, InterruptedException {
         return startAll(wanted, Patience.usual());
     }
 
     ClusterPlan startAll(ClusterPlan wanted, Patience patience) throws ClusterException, InterruptedException {
         var plan = cluster.supervisor().form(wanted.shape());
-        // Nodes of a lab that was killed need a moment to notice and leave.
+        // If a previous lab was killed, its nodes need a moment to notice and exit.
         for (var node : plan.nodes()) FreePorts.awaitFree(node, LEAVING);
         cluster.supervisor().start(plan.nodes(), patience);
         if (balancer.isPresent() && !balancer.get().awaitKnown(plan.nodes(), BALANCER_READY))
@@ -259,7 +258,7 @@ public final class Lab implements AutoCloseable {
         return plan;
     }
 
-    /// Waits until the cluster has a leader, and names it.
+    /// Waits until the cluster has a leader, and returns it.
     public NodePlan awaitLeader() throws ClusterException, InterruptedException {
         return awaitLeader(Patience.usual());
     }
@@ -268,7 +267,7 @@ public final class Lab implements AutoCloseable {
         return cluster.observer().awaitLeader(patience);
     }
 
-    /// Who leads each shard, as the nodes say now; a shard that nobody leads is missing.
+    /// Returns each shard's current leader, as the nodes report it. Omits shards without a leader.
     public Map<String, String> leaders() throws InterruptedException {
         var view = cluster.observer().requireStarted();
         var leaders = new TreeMap<String, String>();
@@ -289,7 +288,7 @@ public final class Lab implements AutoCloseable {
         } catch (IOException | ClusterException e) {
             throw new IllegalStateException("the lab could not be closed completely: " + e.getMessage(), e);
         } catch (InterruptedException e) {
-            // The nodes notice by themselves when this process is gone.
+            // The nodes exit on their own when this process exits.
             Thread.currentThread().interrupt();
         } finally {
             processes.close();

@@ -44,7 +44,7 @@ public final class Main {
         System.exit(CommandLineProgram.parserOf(new Main()).execute(arguments));
     }
 
-    /// Options for the lab's place, which both commands take.
+    /// The options shared by `trijet up` and `trijet lab`.
     static final class Place {
         @Option(names = "--data", paramLabel = "DIR", description = "data directory (default: ${DEFAULT-VALUE})")
         Path data = Path.of("data");
@@ -130,7 +130,7 @@ public final class Main {
         }
     }
 
-    /// `trijet up`.
+    /// The command `trijet up`, which starts the lab and a cluster.
     @Command(
             name = "up",
             header = "Start a cluster on this machine, and the lab on http://localhost:8070",
@@ -162,7 +162,7 @@ public final class Main {
                 description = "mode raft: advertise each node's address in routes instead of one load balancer address")
         boolean noBalancer;
 
-        /// Kept for as long as the process runs.
+        /// The port block reserved for the load balancer, held for the life of the process.
         private Optional<PortBlock> balancerPorts = Optional.empty();
 
         @Override
@@ -181,7 +181,8 @@ public final class Main {
             return 0;
         }
 
-        /// Only where leaders are elected. A block of ports has no room for those of a load balancer.
+        /// Returns the load balancer's ports; empty if it is disabled or the mode has no elections. With
+        /// `--first-port`, claims a second block, because the cluster's block has no spare ports.
         private Optional<OneAddress> oneAddress(ClusterPlan plan) throws ClusterException {
             if (noBalancer || !plan.mode().electsLeaders()) return Optional.empty();
             if (place.firstPort.isEmpty()) return Optional.of(OneAddress.standard());
@@ -189,7 +190,8 @@ public final class Main {
             return balancerPorts.map(block -> OneAddress.startingAt(block.first()));
         }
 
-        /// What was asked for; where nothing was, what lies in the directory.
+        /// Builds the cluster plan from the command-line options. Omitted options default to those of the
+        /// directory's existing cluster.
         private ClusterPlan plan() throws ClusterException {
             var found = place.fresh
                     ? Optional.<ClusterDirectory.Identity>empty()
@@ -213,8 +215,8 @@ public final class Main {
             }
         }
 
-        /// Takes as long as it takes: only a node that ends, or Ctrl-C, ends it. Returns who leads each shard that is
-        /// led.
+        /// Starts the cluster, and returns the leader of each shard that has one. There is no timeout: only a
+        /// node's exit or Ctrl-C aborts the wait.
         private static Map<String, String> start(Lab lab, ClusterPlan plan)
                 throws ClusterException, InterruptedException {
             try (var line = StartLine.onError()) {
@@ -235,7 +237,7 @@ public final class Main {
         }
     }
 
-    /// `trijet lab`.
+    /// The command `trijet lab`, which starts the lab without nodes.
     @Command(
             name = "lab",
             header = "Start the lab without nodes, or demonstrate a classic bug (lab bug 1..5)",

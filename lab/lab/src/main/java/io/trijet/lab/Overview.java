@@ -22,7 +22,8 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
     private static final List<String> STEPS =
             List.of("sendMessage?count=1000", "syncProgress", "stopMaster", "leaderStatus", "verifyData");
 
-    /// `leaders` maps each shard to its leader; a shard without a leader is absent.
+    /// Returns the text for a running cluster. `leaders` maps each shard to its leader; a shard without a leader is
+    /// absent.
     String cluster(ClusterPlan plan, Optional<OneAddress> oneAddress, Map<String, String> leaders, double seconds) {
         var text = new StringBuilder(String.format(
                 Locale.ROOT,
@@ -62,8 +63,8 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
         return text + "\nCtrl-C stops everything.\n";
     }
 
-    /// Where there are several shards, nodes lead some and follow in others. While one has no leader yet, who leads
-    /// nothing may still come to it.
+    /// Returns a node's role for display; with several shards, lists those that it leads. A node that leads none is
+    /// shown as `?` while a shard has no leader, because it may yet be elected.
     private static String role(NodePlan node, int shardCount, Map<String, String> leaders) {
         var led = leaders.keySet().stream()
                 .filter(brokerName -> Objects.equals(leaders.get(brokerName), node.name()))
@@ -73,7 +74,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
         return shardCount == 1 ? "leader" : "leads " + String.join(", ", led);
     }
 
-    /// A lab without nodes.
+    /// Returns the text for a lab without nodes.
     String empty() {
         return "The lab is at " + url + " with no node running. Next:\n\n  " + curl("startMaster") + "\n  "
                 + curl("startSlave") + "\n\nCtrl-C stops everything.\n";

@@ -47,7 +47,7 @@ final class NodeDiskFaults {
         return startedAgain(stage, node, isFlipped);
     }
 
-    /// At so many parts of what is used.
+    /// Flips one bit for each divisor in `parts`, at the file's used length divided by that divisor.
     private static void flip(FaultScene stage, NodePlan node, Path file, List<Integer> parts) throws IOException {
         long used = NodeLogFiles.usedBytes(file);
         for (int part : parts) {
@@ -63,7 +63,8 @@ final class NodeDiskFaults {
         return new Injection(() -> hasBitten, () -> stage.start(node));
     }
 
-    /// Files of a node that is down are gone: its oldest segment, or all that is derived from the log.
+    /// Kills the node, deletes each shard's oldest segment or all files derived from the log, and restarts the
+    /// node.
     static Injection delete(FaultScene stage, FaultKind kind, NodePlan node)
             throws ClusterException, IOException, InterruptedException {
         stage.process(node).kill();
@@ -82,7 +83,7 @@ final class NodeDiskFaults {
         return startedAgain(stage, node, isDeleted);
     }
 
-    /// A crash, and an empty disk in the place of the node's own.
+    /// Kills the node and replaces its disk with an empty one.
     static Injection wipe(FaultScene stage, NodePlan node) throws ClusterException, InterruptedException {
         stage.cluster().loseDisk(node);
         stage.noteLostDisk();
@@ -95,7 +96,7 @@ final class NodeDiskFaults {
                 () -> stage.start(node));
     }
 
-    /// Every fsync of a node that runs is held, or fails. strace writes of its own doing.
+    /// Delays or fails every fsync of a running node. The effect is checked in strace's output.
     static Injection traceFsync(FaultScene stage, FaultKind kind, NodePlan node) throws IOException {
         var trace = stage.log(node.name() + "-" + kind + ".strace");
         var log = stage.log("strace.log");
@@ -116,9 +117,9 @@ final class NodeDiskFaults {
                 });
     }
 
-    /// Moves a node's data to a file system of its own, with some 64 MiB left. What it had goes with the
-    /// cluster's directory. The node runs there, and everyone is in sync, when this returns. `thaw` lets
-    /// writers go on that hang.
+    /// Moves a node's data to a dedicated file system with about 64 MiB free, which is deleted with the cluster's
+    /// directory. Returns once the node has restarted and all replicas are in sync. `thaw` unblocks hung writers
+    /// before the file system is unmounted.
     private static SmallVolume moveToOwnVolume(FaultScene stage, NodePlan node, Work thaw)
             throws ClusterException, IOException, InterruptedException {
         var volume = SmallVolume.of(node);
@@ -131,7 +132,7 @@ final class NodeDiskFaults {
         return volume;
     }
 
-    /// The node is ended first.
+    /// Thaws the node's file system, kills the node, and unmounts the file system.
     private static void unmount(FaultScene stage, NodePlan node, Work thaw) {
         try {
             thaw.run();
@@ -144,7 +145,7 @@ final class NodeDiskFaults {
         }
     }
 
-    /// A node's disk is filled to the last byte, and the node wants more than it has.
+    /// Fills a node's disk completely. The fault takes effect when the node needs more space.
     static Injection fill(FaultScene stage, NodePlan node) throws ClusterException, IOException, InterruptedException {
         var volume = moveToOwnVolume(stage, node, () -> {});
         volume.fill();
@@ -155,9 +156,9 @@ final class NodeDiskFaults {
         });
     }
 
-    /// The file system that has a node's data is frozen (`fsfreeze`), as for a volume snapshot: every write
-    /// hangs until it is thawed, and not even SIGKILL ends who writes. The node says so itself, once somebody
-    /// notices who does not hang.
+    /// Freezes the file system with a node's data (`fsfreeze`), as for a volume snapshot. Every write hangs until
+    /// it is thawed, and even SIGKILL does not end the writer. The effect is checked in the node's log, where
+    /// another thread reports the blocked event loop.
     static Injection freeze(FaultScene stage, NodePlan node)
             throws ClusterException, IOException, InterruptedException {
         var leaders = stage.cluster().leaders();
@@ -186,7 +187,8 @@ final class NodeDiskFaults {
         });
     }
 
-    /// What it led before it was restarted is to hang with it.
+    /// Transfers a shard back to the node that led it before its restart, so that the freeze affects that shard's
+    /// leader.
     private static void giveBack(FaultScene stage, NodePlan node, String cgroup)
             throws IOException, InterruptedException {
         if (!stage.cluster().plan().mode().electsLeaders()) return;

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /// Faults of a node's process: it crashes, hangs, or is short of CPU time or memory.
 final class ProcessFaults {
     private static final List<Long> LIVES_MILLIS = List.of(200L, 1_500L, 700L, 3_000L, 1_000L);
-    /// Stops a process and lets it go on, and ends with it.
+    /// A shell script that alternately resumes and stops a process until that process exits.
     private static final String STARVE =
             "while kill -CONT \"$1\"; do sleep \"$2\"; kill -STOP \"$1\"; sleep \"$3\"; done";
 
@@ -33,7 +33,7 @@ final class ProcessFaults {
 
     private ProcessFaults() {}
 
-    /// kill -9 of these nodes, all at once.
+    /// Kills all the given nodes with SIGKILL.
     static Injection kill(FaultScene stage, List<NodePlan> nodes) throws InterruptedException {
         boolean wereAlive = nodes.stream().allMatch(node -> stage.process(node).isAlive());
         for (var node : nodes) stage.process(node).kill();
@@ -45,7 +45,7 @@ final class ProcessFaults {
                 });
     }
 
-    /// SIGSTOP: sockets stay open, nothing answers.
+    /// Pauses the nodes with SIGSTOP: their sockets stay open, but they do not respond.
     static Injection pause(FaultScene stage, List<NodePlan> nodes) throws ClusterException, InterruptedException {
         for (var node : nodes) stage.process(node).pause();
         return new Injection(
@@ -64,7 +64,8 @@ final class ProcessFaults {
                 });
     }
 
-    /// A machine without power closes no connection, and comes back with a new process.
+    /// Simulates a power failure, which closes no connections: pauses the nodes, then kills and restarts them when
+    /// healed.
     static Injection dark(FaultScene stage, List<NodePlan> nodes) throws ClusterException, InterruptedException {
         return new Injection(
                 pause(stage, nodes).hasBitten(), () -> kill(stage, nodes).heal().run());
@@ -75,7 +76,7 @@ final class ProcessFaults {
         return process.isAlive() && ProcessUsage.isStopped(process.pid());
     }
 
-    /// kill -9 and a start at once, again and again, also before the start is done.
+    /// Repeatedly kills and immediately restarts a node, sometimes before its startup has finished.
     static Injection storm(FaultScene stage, NodePlan node) throws ClusterException, InterruptedException {
         int deaths = 0;
         for (long life : LIVES_MILLIS) {
@@ -88,8 +89,8 @@ final class ProcessFaults {
         return new Injection(() -> hasAlwaysDied, () -> stage.start(node));
     }
 
-    /// A node that gets little of the processor: a shell stops it and lets it go on, as a CPU quota does in
-    /// each of its periods. Needs no root and no cgroup. `runsMillis`: of each 100 ms.
+    /// Limits a node to `runsMillis` of every 100 ms. A shell script stops and resumes the process, which imitates
+    /// a CPU quota without root or cgroups.
     static Injection starve(FaultScene stage, NodePlan node, int runsMillis) throws IOException {
         var pid = Long.toString(stage.process(node).pid());
         var line = List.of("sh", "-c", STARVE, "starve", pid, seconds(runsMillis), seconds(100 - runsMillis));
@@ -114,10 +115,10 @@ final class ProcessFaults {
         return stopped > LOOKS / 2;
     }
 
-    /// Each node may use 20 ms of processor time in each 100 ms, as a container with a fifth of a core. All
-    /// its threads stand still once that is used up.
+    /// Limits each node to 20 ms of CPU time per 100 ms, like a container with a fifth of a core. All its threads
+    /// stall once the quota is used up.
     ///
-    /// The kernel's own quota where cgroup v1 has a `cpu` controller that may be written, else signals.
+    /// Uses the kernel's quota if cgroup v1 has a writable `cpu` controller, and signals otherwise.
     static Injection quota(FaultScene stage, List<NodePlan> nodes) throws IOException {
         boolean isKernels = Prerequisite.CPU_CONTROLLER.isMet();
         stage.report("the quota is " + (isKernels ? "a control group's" : "enforced by signals"));
@@ -139,21 +140,21 @@ final class ProcessFaults {
         return new ControlGroup(stage, node, Prerequisite.CPU_GROUPS).limit(limits, "cpu.stat", showsIt);
     }
 
-    /// A node runs short of memory: it is put into a control group whose limit counts what it takes from then
-    /// on, the pages of its files among it. The kernel takes pages back, and kills it if that does not do.
+    /// Moves a node into a control group with a low memory limit, which counts all later allocations, including
+    /// page cache. The kernel reclaims pages, and kills the node if that is not enough.
     static Injection littleMemory(FaultScene stage, NodePlan node) throws IOException {
         return new ControlGroup(stage, node, Prerequisite.MEMORY_CONTROLLER)
                 .limit(Map.of("memory.limit_in_bytes", ROOM_BYTES), "memory.failcnt", count -> !count.equals("0"));
     }
 
-    /// One node in a control group of its own (cgroup v1), which limits what it gets. `all` is the group of
-    /// those without a limit.
+    /// A dedicated control group (cgroup v1) that limits one node's resources. `all` is the unlimited parent group.
     private record ControlGroup(FaultScene stage, NodePlan node, Path all) {
         private Path own() {
             return all.resolve("trijet-chaos-" + ProcessHandle.current().pid() + "-" + node.name());
         }
 
-        /// The fault has had an effect once a line of that file shows it.
+        /// Applies the limits. The fault counts as effective once a line of the control file `file` matches
+        /// `showsIt`.
         Injection limit(Map<String, Long> limits, String file, Predicate<String> showsIt) throws IOException {
             stage.leave(this::free);
             Files.createDirectories(own());
@@ -181,8 +182,8 @@ final class ProcessFaults {
         }
     }
 
-    /// Other processes on the nodes' machine that compute without a break. Each ends by itself after five
-    /// minutes, whatever becomes of this process.
+    /// Starts CPU-bound processes that compete with the nodes. Each exits after five minutes, even if this process
+    /// dies.
     static Injection busyNeighbours(FaultScene stage) throws IOException {
         var line = List.of("timeout", "300", "sh", "-c", "while :; do :; done");
         var running = new ArrayList<BackgroundCommand>();

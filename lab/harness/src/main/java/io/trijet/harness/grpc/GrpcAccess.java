@@ -42,7 +42,7 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
         }
     }
 
-    /// Gets messages from now on.
+    /// Starts a push consumer, which immediately begins delivering messages to `listener`.
     public PushConsumer pushConsumer(String group, String topic, MessageListener listener) throws Failure {
         try {
             return SDK.newPushConsumerBuilder()
@@ -56,7 +56,8 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
         }
     }
 
-    /// A client that does not find its cluster throws the latter.
+    /// Returns the error for a client that failed to start. The client throws `IllegalStateException` if it cannot
+    /// reach the cluster.
     private Failure unreachable(String what, Exception e) {
         return new Failure(
                 ExitCode.UNREACHABLE,
@@ -65,7 +66,7 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
                 e);
     }
 
-    /// Sends one message, and notes how that ended.
+    /// Sends one message and returns the outcome.
     public static SentMessage send(Producer producer, String topic, SentMessageId id, int bodyBytes) {
         var message = SDK.newMessageBuilder()
                 .setTopic(topic)
@@ -84,7 +85,7 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
     public static void close(AutoCloseable client) {
         try {
             client.close();
-        } catch (Exception e) { // The client declares anything.
+        } catch (Exception e) { // `close` declares `Exception`.
             System.err.println("trijet: a version 5 client did not shut down cleanly: " + e.getMessage());
         }
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 public record BackgroundCommand(Process process, CleanUp cleanUp) {
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(15);
 
-    /// What it says goes to the file `log`.
+    /// Starts the command, appending its output to the file `log`.
     public static BackgroundCommand start(Path log, List<String> line) throws IOException {
         var process = new ProcessBuilder(line)
                 .redirectErrorStream(true)
@@ -25,7 +25,7 @@ public record BackgroundCommand(Process process, CleanUp cleanUp) {
         return process.isAlive();
     }
 
-    /// SIGTERM; it is over when this returns.
+    /// Sends SIGTERM and waits for the process to exit. Kills it on timeout.
     public void end() throws InterruptedException {
         cleanUp.close();
         if (!process.waitFor(LEAVES_WITHIN.toSeconds(), TimeUnit.SECONDS))

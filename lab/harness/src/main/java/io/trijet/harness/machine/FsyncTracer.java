@@ -15,17 +15,17 @@ public record FsyncTracer(BackgroundCommand strace, long pid) {
     private static final String CALLS = "fsync,fdatasync,msync";
     private static final Duration POLL = Duration.ofMillis(20);
 
-    /// Each takes `millis` longer. See `start`.
+    /// Delays every fsync of the process by `millis`. See `start` for the output files.
     public static FsyncTracer slow(long pid, int millis, Path trace, Path log) throws IOException {
         return start(pid, "delay_enter=" + millis * 1_000L, trace, log);
     }
 
-    /// Each fails with EIO. See `start`.
+    /// Makes every fsync of the process fail with EIO. See `start` for the output files.
     public static FsyncTracer failing(long pid, Path trace, Path log) throws IOException {
         return start(pid, "error=EIO", trace, log);
     }
 
-    /// A line for each call goes to `trace`, what strace has to say itself to `log`.
+    /// Starts strace, which writes one line per traced call to `trace`, and its own messages to `log`.
     private static FsyncTracer start(long pid, String effect, Path trace, Path log) throws IOException {
         var line = List.of(
                 "strace",
@@ -42,12 +42,12 @@ public record FsyncTracer(BackgroundCommand strace, long pid) {
         return new FsyncTracer(BackgroundCommand.start(log, line), pid);
     }
 
-    /// Waits until it has hold of the process. False if it has ended, or takes longer than that.
+    /// Waits until strace has attached to the process. Returns false on timeout, or if strace has exited.
     public boolean awaitHold(Duration within) throws InterruptedException {
         return Polling.until(within, POLL, () -> hasHold() || !isWorking()) && isWorking();
     }
 
-    /// The kernel names who traces a process, and 0 for nobody.
+    /// Returns whether a tracer is attached to the process: its `TracerPid` is not 0.
     private boolean hasHold() {
         try (var lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
             return lines.filter(line -> line.startsWith("TracerPid:")).noneMatch(line -> line.endsWith("\t0"));
@@ -60,7 +60,7 @@ public record FsyncTracer(BackgroundCommand strace, long pid) {
         return strace.isAlive();
     }
 
-    /// The process goes on as before; over when this returns.
+    /// Stops strace and waits for it to exit. The traced process continues normally.
     public void end() throws InterruptedException {
         strace.end();
     }

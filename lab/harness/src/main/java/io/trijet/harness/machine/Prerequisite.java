@@ -15,10 +15,10 @@ public enum Prerequisite {
     CGROUP("root, and the memory controller of cgroup v1 at /sys/fs/cgroup/memory"),
     CPU_CONTROLLER("root, and the cpu controller of cgroup v1 at /sys/fs/cgroup/cpu");
 
-    /// Where cgroup v1 keeps who may have how much memory.
+    /// The mount point of the cgroup v1 memory controller.
     public static final Path MEMORY_CONTROLLER = Path.of("/sys/fs/cgroup/memory");
 
-    /// Where it keeps who may have how much of the processor.
+    /// The mount point of the cgroup v1 CPU controller.
     public static final Path CPU_GROUPS = Path.of("/sys/fs/cgroup/cpu");
 
     private static final Path LOOP_DEVICES = Path.of("/dev/loop-control");
@@ -36,7 +36,7 @@ public enum Prerequisite {
         this.text = text;
     }
 
-    /// For people: what it is, and how one gets it.
+    /// Describes the prerequisite and how to install it.
     public String text() {
         return text;
     }
@@ -51,7 +51,7 @@ public enum Prerequisite {
         };
     }
 
-    /// Where libfaketime is, for programs with threads.
+    /// Returns the path of the multithreaded libfaketime; empty if it is not installed.
     public static Optional<Path> fakeTimeLibrary() {
         return LIBRARY_PLACES.stream()
                 .map(place -> Path.of(place, LIBRARY))

@@ -13,7 +13,7 @@ public final class ProcessUsage {
 
     private ProcessUsage() {}
 
-    /// User and system time so far.
+    /// Returns the user and system CPU time that the process has used.
     public static OptionalLong cpuNanos(long pid) {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
@@ -22,13 +22,14 @@ public final class ProcessUsage {
                 .orElse(OptionalLong.empty());
     }
 
-    /// True after SIGSTOP: field 3 of `/proc/PID/stat`, behind the name in brackets.
+    /// Returns whether the process is stopped by SIGSTOP. Its state is field 3 of `/proc/PID/stat`, after the name
+    /// in parentheses.
     public static boolean isStopped(long pid) throws IOException {
         var stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
         return stat.substring(stat.lastIndexOf(')') + 1).strip().startsWith("T");
     }
 
-    /// How much memory it holds, from `/proc/PID/status`.
+    /// Returns the process's resident memory, from `/proc/PID/status`.
     public static OptionalLong residentBytes(long pid) {
         try {
             return residentBytes(Files.readString(Path.of("/proc", Long.toString(pid), "status")));
@@ -37,7 +38,7 @@ public final class ProcessUsage {
         }
     }
 
-    /// The row says `VmRSS:     1234 kB`.
+    /// Parses the resident memory from a status line such as `VmRSS: 1234 kB`.
     static OptionalLong residentBytes(String status) {
         return status.lines()
                 .filter(line -> line.startsWith(RESIDENT))

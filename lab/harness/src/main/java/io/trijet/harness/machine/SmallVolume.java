@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 ///
 /// ```
 /// data/                   the directory: a mount point while it has moved
-/// beside/data.volume.new  a file system that is being made, never the content
+/// beside/data.volume.new  a file system under construction; never the valid content
 /// beside/data.volume      the content if it is there; else
 /// beside/data.back        the content if it is there; else
 /// beside/data.aside       the content if it is there; else it is in the directory
 /// ```
 public final class SmallVolume {
-    /// The most that is moved.
+    /// The maximum size of a directory that can be moved.
     public static final long MAXIMUM_BYTES = 4L << 30;
 
     private static final String SUFFIX = ".volume";
@@ -53,12 +53,13 @@ public final class SmallVolume {
     private final Path back;
     private final Path fill;
 
-    /// `directory` has a name without a dot, `beside` is another on the same file system.
+    /// Creates a volume for `directory`, whose name must not contain a dot. The backing files go to `beside`,
+    /// another directory on the same file system.
     public SmallVolume(Path directory, Path beside) {
         this(directory, beside, MAXIMUM_BYTES);
     }
 
-    /// For the data of a node, which lies beside its configuration then.
+    /// Returns the volume for a node's data directory. Its backing file is stored next to the node's configuration.
     public static SmallVolume of(NodePlan node) {
         return new SmallVolume(node.data(), node.configFile().resolveSibling(""));
     }
@@ -75,7 +76,8 @@ public final class SmallVolume {
         this.fill = directory.resolve("fill");
     }
 
-    /// The names of the directories whose content `beside` has, or had when somebody was killed.
+    /// Returns the names of the directories that have volume files in `beside`, including leftovers of an
+    /// interrupted move.
     public static Set<String> leftIn(Path beside) throws IOException {
         if (!Files.isDirectory(beside)) return Set.of();
         try (var files = Files.list(beside)) {
@@ -86,17 +88,17 @@ public final class SmallVolume {
         }
     }
 
-    /// True while the content is not, or not only, where it belongs.
+    /// Returns whether a volume or the leftovers of a move exist, so that `restore` has work to do.
     public boolean isLeft() {
         return Stream.of(image, unfinished, aside, back).anyMatch(Files::exists);
     }
 
-    /// True if the complete content is visible at the directory's path.
+    /// Returns whether the complete content is visible at the directory's path.
     public boolean isInPlace() throws IOException {
         return Files.exists(image) ? isMounted() : Stream.of(aside, back).noneMatch(Files::exists);
     }
 
-    /// Moves the content into a file system with some 64 MiB left. On an `IOException` it is where it was.
+    /// Moves the content to a new file system with about 64 MiB free. On an `IOException`, the move is rolled back.
     public void move() throws IOException, InterruptedException {
         long bytes = allocated();
         if (bytes > maximumBytes)
@@ -123,7 +125,7 @@ public final class SmallVolume {
         ClusterDirectory.deleteTree(aside);
     }
 
-    /// As it lies on the disk: files with holes take less than their size.
+    /// Returns the disk space that the directory occupies. Sparse files occupy less than their size.
     private long allocated() throws IOException, InterruptedException {
         var said = ShortProcess.require("du", "-s", "-B1", directory.toString());
         return Long.parseLong(said.substring(0, said.indexOf('\t')));
@@ -141,7 +143,7 @@ public final class SmallVolume {
                 StandardOpenOption.TRUNCATE_EXISTING)) {
             file.write(ByteBuffer.allocate(1), bytes - 1);
         }
-        // No blocks for root alone, and no directory that is not the content's.
+        // Reserve no blocks for root. `mount` deletes `lost+found`, so that the volume holds only the content.
         ShortProcess.require("mkfs.ext4", "-q", "-F", "-m", "0", unfinished.toString());
     }
 
@@ -150,7 +152,7 @@ public final class SmallVolume {
         Files.deleteIfExists(directory.resolve("lost+found"));
     }
 
-    /// Writes until not a byte is left. The content may be in use.
+    /// Writes a filler file until the volume is full. The directory may be in use.
     public void fill() throws IOException {
         try (var channel = FileChannel.open(fill, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             var piece = ByteBuffer.allocate(PIECE_BYTES);
@@ -160,14 +162,14 @@ public final class SmallVolume {
         }
     }
 
-    /// There is room again. The content may be in use.
+    /// Deletes the filler file to free its space. The directory may be in use.
     public void empty() throws IOException {
-        // What is not there must not be deleted: the file system may be read only.
+        // Check first: on a read-only file system, even deleting a missing file fails.
         if (Files.exists(fill)) Files.delete(fill);
     }
 
-    /// Brings back what `move` moved, or what is left of a move that did not come to its end. Does nothing if nothing
-    /// is left.
+    /// Moves the content back to the original file system, after a complete or an interrupted `move`. Does nothing
+    /// if nothing was moved.
     public void restore() throws IOException, InterruptedException {
         if (Files.exists(image)) copyBack();
         if (Files.exists(back)) putBack(back);
@@ -175,14 +177,14 @@ public final class SmallVolume {
         Files.deleteIfExists(unfinished);
     }
 
-    /// The file system stays as it is if that fails.
+    /// Copies the content out of the volume and deletes the image. If the copy fails, the volume stays intact.
     private void copyBack() throws IOException, InterruptedException {
         ClusterDirectory.deleteTree(aside);
         ClusterDirectory.deleteTree(back);
         Files.createDirectories(directory);
         if (!isMounted()) mount(image);
         empty();
-        // The kernel allows that when nobody writes any more.
+        // The kernel allows a read-only remount only once all writers are gone.
         patiently("mount", "-o", "remount,ro", directory.toString());
         try {
             ShortProcess.require("cp", "-a", directory.toString(), back.toString());
@@ -207,7 +209,7 @@ public final class SmallVolume {
         return Files.exists(directory) && !Files.getFileStore(directory).equals(Files.getFileStore(beside));
     }
 
-    /// The process that used it may take a moment to exit.
+    /// Runs a command with retries, because the process that used the volume may take a moment to exit.
     private static void patiently(String... line) throws IOException, InterruptedException {
         Polling.retry(LEAVES_WITHIN, POLL, () -> ShortProcess.require(line));
     }

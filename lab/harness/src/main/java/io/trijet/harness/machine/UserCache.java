@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class UserCache {
     private UserCache() {}
 
-    /// Trijet's part of it.
+    /// Returns Trijet's subdirectory of the user's cache.
     public static Path directory() {
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(value -> value.startsWith("/"))

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// The members' first message would also identify it, but may be encrypted.
 final class Dialler {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
-    /// Columns of these tables.
+    /// The column indexes in `/proc/net/tcp` and `/proc/net/tcp6`.
     private static final int LOCAL = 1;
 
     private static final int REMOTE = 2;
@@ -25,7 +25,7 @@ final class Dialler {
 
     private Dialler() {}
 
-    /// The name of the member.
+    /// Returns the name of the member that opened the accepted connection.
     static String of(Socket accepted, Collection<NodeProcess> members) throws IOException {
         var socket = socket(accepted);
         for (var member : members)
@@ -34,17 +34,17 @@ final class Dialler {
         throw new IOException("no member connected from port " + accepted.getPort());
     }
 
-    /// The other end, as it is called among the open files of its process.
+    /// Returns the name of the peer's socket as it appears in `/proc/PID/fd`.
     static Optional<String> socket(Socket accepted) throws IOException {
         for (var table : TABLES) {
-            if (!Files.exists(table)) continue; // No IPv6 here.
+            if (!Files.exists(table)) continue; // This machine has no IPv6.
             var found = socket(Files.readAllLines(table), accepted.getPort(), accepted.getLocalPort());
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    /// A closed one has no inode any more.
+    /// Looks up the socket from port `from` to port `to` in a TCP table. Skips closed sockets, whose inode is 0.
     static Optional<String> socket(List<String> table, int from, int to) {
         return table.stream()
                 .map(row -> row.strip().split("\\s+", -1))
@@ -58,7 +58,7 @@ final class Dialler {
         return String.format(":%04X", port);
     }
 
-    /// False also if the process has ended.
+    /// Returns whether the process has the socket open; false if the process has exited.
     static boolean has(long pid, String socket) throws IOException {
         var files = new File("/proc/" + pid + "/fd").listFiles();
         if (files == null) return false;
@@ -70,7 +70,7 @@ final class Dialler {
         try {
             return Files.readSymbolicLink(file).toString().equals(name);
         } catch (NoSuchFileException e) {
-            return false; // It was closed meanwhile.
+            return false; // The descriptor was closed meanwhile.
         }
     }
 }

@@ -17,11 +17,11 @@ public final class Flow {
     private final AtomicLong touched = new AtomicLong();
     private Setting setting = Setting.UNTOUCHED;
 
-    /// Treatment of one direction. `lossPercent`: of a hundred pieces of at most `Relay.PIECE_BYTES`,
-    /// at how many the connection breaks.
+    /// The fault applied to one direction. `lossPercent` is the probability that the connection breaks, for each
+    /// chunk of at most `Relay.PIECE_BYTES`.
     public record Setting(boolean isCut, int delayMillis, int lossPercent) {
         public static final Setting UNTOUCHED = new Setting(false, 0, 0);
-        /// Nothing passes until it is healed; then all of it does.
+        /// A partition: all bytes are held back, and delivered when it is healed.
         public static final Setting CUT = new Setting(true, 0, 0);
 
         public static Setting late(int millis) {
@@ -32,7 +32,7 @@ public final class Flow {
             return new Setting(false, 0, percent);
         }
 
-        /// Both at once: the worse counts.
+        /// Combines two settings, taking the worse value of each field.
         public Setting and(Setting other) {
             return new Setting(
                     isCut || other.isCut,
@@ -54,12 +54,13 @@ public final class Flow {
         return setting;
     }
 
-    /// How many pieces were held, delayed or lost so far.
+    /// Returns the number of chunks held, delayed or dropped so far.
     long touched() {
         return touched.get();
     }
 
-    /// Returns when the next piece may be passed on; throws if the connection is to break, or is closed meanwhile.
+    /// Blocks until the next chunk may be forwarded. Throws if the fault breaks the connection, or if it is closed
+    /// meanwhile.
     void pass(BooleanSupplier isOpen) throws IOException, InterruptedException {
         var now = setting();
         if (now.equals(Setting.UNTOUCHED)) return;

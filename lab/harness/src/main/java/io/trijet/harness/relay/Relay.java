@@ -20,7 +20,7 @@ final class Relay implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Relay.class.getName());
     private static final int CONNECTS_WITHIN_MILLIS = 1_000;
-    /// One connection per pair; a few more while they replace each other.
+    /// The connection limit. A pair of members needs one connection, and a few more while reconnecting.
     private static final int MAXIMUM_LINKS = 16;
 
     private final InetSocketAddress target;
@@ -31,12 +31,12 @@ final class Relay implements AutoCloseable {
     /// The flows from and to the connecting member.
     record Flows(Flow forth, Flow back) {}
 
-    /// Decides it for each connection.
+    /// Selects the flows that apply to an accepted connection.
     interface Diallers {
         Flows flows(Socket accepted) throws IOException;
     }
 
-    /// A connection and the one it is passed on to.
+    /// An accepted connection, and the connection to the target that it is forwarded to.
     private record Link(Socket near, Socket far) {
         boolean isOpen() {
             return !near.isClosed() && !far.isClosed();
@@ -58,13 +58,14 @@ final class Relay implements AutoCloseable {
         this.listener = new ServerSocket(0, MAXIMUM_LINKS, InetAddress.getLoopbackAddress());
     }
 
-    /// `forth` carries what the connecting member sends, `back` what it receives.
+    /// Starts a relay for one connecting member. `forth` carries what that member sends, and `back` what it
+    /// receives.
     static Relay start(InetSocketAddress target, Flow forth, Flow back) throws IOException {
         var flows = new Flows(forth, back);
         return start(target, _ -> flows);
     }
 
-    /// The same for several members that dial.
+    /// Starts a relay that several connecting members can share. `diallers` selects the flows for each connection.
     static Relay start(InetSocketAddress target, Diallers diallers) throws IOException {
         var relay = new Relay(target, diallers);
         Thread.ofVirtual().name("relay-" + relay.port()).start(relay::accept);
@@ -86,7 +87,8 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /// If the target member is unreachable, the connecting side finds out through a closed connection.
+    /// Connects to the target and forwards bytes in both directions. Closes the accepted connection if the target
+    /// is unreachable.
     private void open(Socket near) {
         var link = new Link(near, new Socket());
         if (links.size() >= MAXIMUM_LINKS) {

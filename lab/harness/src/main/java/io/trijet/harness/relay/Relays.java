@@ -16,7 +16,7 @@ import java.util.TreeMap;
 public final class Relays implements PeerAddresses, AutoCloseable {
     private final TreeMap<Direction, Flow> flows = new TreeMap<>();
     private final TreeMap<Direction, Relay> relays = new TreeMap<>();
-    /// By the member that they stand for.
+    /// The shared relays, by the name of their target member.
     private final TreeMap<String, Relay> shared = new TreeMap<>();
     private Settings settings = _ -> Flow.Setting.UNTOUCHED;
 
@@ -37,7 +37,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
     public interface Settings {
         Flow.Setting of(Direction direction);
 
-        /// The member can neither send to nor receive from the others.
+        /// Returns settings under which the member can neither send to nor receive from the others.
         static Settings isolating(String member) {
             return direction ->
                     direction.from().equals(member) || direction.to().equals(member)
@@ -45,14 +45,15 @@ public final class Relays implements PeerAddresses, AutoCloseable {
                             : Flow.Setting.UNTOUCHED;
         }
 
-        /// What several faults together do to each direction: of them the worst counts.
+        /// Combines several faults, applying the worst setting to each direction.
         static Settings worst(Collection<Settings> faults) {
             return direction ->
                     faults.stream().map(fault -> fault.of(direction)).reduce(Flow.Setting.UNTOUCHED, Flow.Setting::and);
         }
     }
 
-    /// Who never dials is given the member's own address.
+    /// Returns the address of the pair's relay, starting it if needed. The member that never opens the connection
+    /// gets its peer's real address.
     @Override
     public synchronized String address(NodePlan from, NodePlan to) throws IOException {
         if (from.name().compareTo(to.name()) >= 0) return to.memberAddress();
@@ -89,7 +90,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         return new Relay.Flows(flow(direction), flow(direction.back()));
     }
 
-    /// What is broken now is so for those that come, too.
+    /// Returns the flow of a direction, creating it if needed. Active faults also apply to new flows.
     private Flow flow(Direction direction) {
         return flows.computeIfAbsent(direction, _ -> {
             var flow = new Flow(new Random());
@@ -98,13 +99,13 @@ public final class Relays implements PeerAddresses, AutoCloseable {
         });
     }
 
-    /// From now on.
+    /// Applies the settings to all current and future flows.
     public synchronized void set(Settings wanted) {
         settings = wanted;
         flows.forEach((direction, flow) -> flow.set(wanted.of(direction)));
     }
 
-    /// How many pieces were held, delayed or lost so far, in all directions.
+    /// Returns the number of chunks held, delayed or dropped so far, in all directions.
     public synchronized long touched() {
         return flows.values().stream().mapToLong(Flow::touched).sum();
     }

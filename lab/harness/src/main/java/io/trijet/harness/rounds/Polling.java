@@ -20,13 +20,14 @@ public final class Polling {
         T run() throws E, InterruptedException;
     }
 
-    /// False if it is not so within that time.
+    /// Polls until `condition` holds. Returns false on timeout.
     public static <E extends Exception> boolean until(Duration within, Duration pause, Call<Boolean, E> condition)
             throws E, InterruptedException {
         return ask(within, pause, condition, isSo -> isSo);
     }
 
-    /// The first answer that is wanted, or else the last one within that time.
+    /// Repeats `query` until its result satisfies `isWanted`, and returns that result. Returns the last result on
+    /// timeout.
     public static <T, E extends Exception> T ask(
             Duration within, Duration pause, Call<T, E> query, Predicate<T> isWanted) throws E, InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
@@ -37,7 +38,7 @@ public final class Polling {
         }
     }
 
-    /// Tries until it succeeds. Throws what the last try within that time threw.
+    /// Repeats `attempt` until it succeeds. On timeout, throws the last attempt's exception.
     public static <E extends Exception> void retry(Duration within, Duration pause, Work<E> attempt)
             throws E, InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
@@ -54,7 +55,7 @@ public final class Polling {
         }
     }
 
-    /// Waits for as long as it takes while `progress` changes: false if it did not for `patience`.
+    /// Polls until `condition` holds. Returns false if `progress` stays unchanged for longer than the timeout.
     public static boolean whileMoving(
             Duration patience, Duration pause, LongSupplier progress, BooleanSupplier condition)
             throws InterruptedException {

@@ -7,7 +7,7 @@ import java.time.Duration;
 public final class RepeatedTask implements AutoCloseable {
     private final Thread thread;
 
-    /// One of them. An interrupt ends it, and all that would follow.
+    /// One run of the task. An interrupt ends the current run and cancels all later ones.
     public interface Round {
         void go() throws InterruptedException;
     }
@@ -16,7 +16,7 @@ public final class RepeatedTask implements AutoCloseable {
         this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(each));
     }
 
-    /// Rests after each.
+    /// Creates a task that sleeps after each run.
     public static RepeatedTask resting(Duration rest, String name, Round round) {
         return new RepeatedTask(name, () -> {
             round.go();
@@ -24,7 +24,7 @@ public final class RepeatedTask implements AutoCloseable {
         });
     }
 
-    /// Rests before each, so also before the first.
+    /// Creates a task that sleeps before each run, including the first.
     public static RepeatedTask after(Duration rest, String name, Round round) {
         return new RepeatedTask(name, () -> {
             Thread.sleep(rest);
@@ -44,7 +44,7 @@ public final class RepeatedTask implements AutoCloseable {
         thread.start();
     }
 
-    /// When it returns the last round has ended.
+    /// Interrupts the task and waits for its thread to exit.
     @Override
     public void close() {
         thread.interrupt();

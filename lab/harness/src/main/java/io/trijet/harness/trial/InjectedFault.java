@@ -35,7 +35,7 @@ public final class InjectedFault {
         return what;
     }
 
-    /// The node, or the first of several.
+    /// Returns the affected node, or the first if there are several.
     public NodePlan node() {
         return nodes.getFirst();
     }
@@ -60,12 +60,12 @@ public final class InjectedFault {
         return healedNanos;
     }
 
-    /// How long after the fault that was.
+    /// Returns the time from the fault's injection to `nanos`.
     public long millisUntil(long nanos) {
         return TimeUnit.NANOSECONDS.toMillis(nanos - atNanos);
     }
 
-    /// Whether it had its effect. Looked at once, before it is healed at the latest.
+    /// Returns whether the fault had its intended effect. The check runs once, at the latest just before healing.
     public boolean hasBitten() throws ClusterException, IOException, InterruptedException {
         if (hasBitten.isEmpty()) hasBitten = Optional.of(injection.hasBitten().holds());
         return hasBitten.get();

@@ -12,7 +12,7 @@ public final class RunLog {
     private final Consumer<String> progress;
     private final List<Event> events = new ArrayList<>();
 
-    /// Event so many seconds after the run began.
+    /// An event, with its time in seconds since the start of the run.
     public record Event(double seconds, String what) {}
 
     public RunLog(Consumer<String> progress) {
@@ -25,7 +25,7 @@ public final class RunLog {
         progress.accept(String.format(Locale.ROOT, "  %6.1f s  %s", seconds, what));
     }
 
-    /// Since the beginning, to a tenth.
+    /// Converts a `System.nanoTime` value to seconds since the start of the run, rounded to a tenth.
     public double seconds(long nanos) {
         return Math.round((nanos - beganNanos) / 1e8) / 10.0;
     }

@@ -15,7 +15,7 @@ record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
     private static final Duration FINDS_OUT = Duration.ofMinutes(1);
     private static final long CHANGES_PER_MINUTE = 2;
 
-    /// Lets `time` pass, and says what was wrong meanwhile. `runLog` gets the figures.
+    /// Observes the cluster for `time`, and returns the violations found. Writes the measurements to `runLog`.
     List<String> judge(Duration time, RunLog runLog) throws InterruptedException {
         long rejectedBefore = producers.failedCount();
         long began = opened();

@@ -10,39 +10,39 @@ import java.util.Locale;
 
 /// One step of a run, executed while the applications keep running.
 public sealed interface Step {
-    /// Breaks something, until the next `Heal`.
+    /// Injects a fault, which lasts until the next `Heal`.
     record Inject(FaultKind kind, FaultTarget target) implements Step {}
 
-    /// Lets it be so.
+    /// Waits for the given time, leaving any faults active.
     record Hold(Duration time) implements Step {}
 
-    /// Lets it be so for more than a minute, in which leaders stay and sends go on: see `StabilityCheck`.
+    /// Waits for more than a minute, and checks that leaders are stable and sends succeed; see `StabilityCheck`.
     record Endure(Duration time) implements Step {}
 
-    /// Somebody makes a topic and a consumer group, and what comes next comes right after they are acknowledged.
+    /// Creates a topic and a consumer group. The next step runs as soon as both are acknowledged.
     record Found() implements Step {}
 
-    /// In modes without elections: an operator makes another node master in place of the one that was struck
-    /// last.
+    /// In modes without elections, promotes another node to replace the target of the last fault, as an operator
+    /// would.
     record Promote() implements Step {}
 
-    /// An operator runs `trijet recover`, and accepts no loss.
+    /// Runs `trijet recover` without accepting data loss, as an operator would.
     record Recover() implements Step {}
 
-    /// Undoes all that is broken, the last first.
+    /// Reverts all active faults, most recent first.
     record Heal() implements Step {}
 
-    /// Waits until everyone is in sync.
+    /// Waits until all replicas are in sync.
     record Settle() implements Step {}
 
-    /// Goes through these steps again and again, until this time is over.
+    /// Repeats `steps` until `time` has elapsed.
     record Repeat(Duration time, List<Step> steps) implements Step {}
 
     /// Restarts all nodes one by one, each after the one before is in sync.
     record Roll() implements Step {}
 
-    /// Reads steps from text: `kill leader, hold 8, heal`. A fault is followed by whom it strikes, `hold` and `endure`
-    /// by seconds.
+    /// Parses steps such as `kill leader, hold 8, heal`. A fault is followed by its target, and `hold` and `endure`
+    /// by a number of seconds.
     static List<Step> parse(String text) {
         return Arrays.stream(text.strip().split(",\\s+", -1)).map(Step::of).toList();
     }

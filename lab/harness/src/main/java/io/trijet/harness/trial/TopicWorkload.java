@@ -21,13 +21,13 @@ public final class TopicWorkload {
     private final List<String> founded = new ArrayList<>();
     private int tried;
 
-    /// `run` makes the names ones that nobody else uses.
+    /// Creates the workload. The run id `run` makes its topic and group names unique.
     TopicWorkload(ClusterPlan plan, String run) {
         this.plan = plan;
         this.run = run;
     }
 
-    /// A topic and a group of one name. What became of it, for people.
+    /// Creates a topic and a consumer group with the same name, and returns the outcome as a log message.
     String found() {
         var name = "chaos-new-" + run + "-" + ++tried;
         try {
@@ -41,13 +41,14 @@ public final class TopicWorkload {
         }
     }
 
-    /// True if it was tried, and never acknowledged: a run that proves nothing of it.
+    /// Returns whether creation was attempted but never acknowledged, in which case the run proves nothing about
+    /// it.
     public boolean isVoid() {
         return tried > 0 && founded.isEmpty();
     }
 
-    /// Which of what was acknowledged is not there now, and where: each node's name server must know the topic
-    /// with its queues, and the shard must be known.
+    /// Returns the acknowledged topics and groups that are now missing, and where. Every node's name server must
+    /// list each topic with its queues, and each consumer group must exist.
     public List<String> gone() throws Failure {
         var gone = new ArrayList<String>();
         for (var node : plan.nodes()) {

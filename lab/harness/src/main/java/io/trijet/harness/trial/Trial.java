@@ -49,17 +49,17 @@ public final class Trial {
     private final List<InjectedFault> active = new ArrayList<>();
     private Optional<SendingApplication> load = Optional.empty();
 
-    /// The cluster of a trial. `isRelayed`: its members talk through relays, which faults of links need. Relays run in
-    /// this process: they cost time, and are silent for all members when it gets no processor.
+    /// The cluster of a trial. If `isRelayed`, its members connect through relays, which network faults require.
+    /// Relays run in this process, so they add latency, and all links stall when this process is starved of CPU.
     public record Setup(
             ClusterShape shape, Path directory, Map<String, String> settings, boolean isRelayed, NodeCommand command) {
-        /// The usual nodes, in a new directory below that one.
+        /// Returns a setup with relays and default nodes, in a new subdirectory of `below`.
         public static Setup relayed(ClusterShape shape, Path below, String prefix) {
             return new Setup(shape, TemporaryCluster.place(below, prefix), Map.of(), true, NodeCommand.ofThisProcess());
         }
     }
 
-    /// What is done and measured on the running cluster.
+    /// The body of a trial: the actions and measurements to perform on the running cluster.
     public interface Act<T> {
         T play(Trial trial) throws Failure, IOException, InterruptedException;
     }
@@ -70,7 +70,7 @@ public final class Trial {
         newTopics = new TopicWorkload(scene.cluster().plan(), SentMessageId.newRun());
     }
 
-    /// The cluster is deleted afterwards. `progress` receives each event.
+    /// Starts a cluster, runs `act` on it, and deletes the cluster. `progress` receives each event.
     public static <T> T run(Setup setup, Consumer<String> progress, Act<T> act) throws Failure, InterruptedException {
         var relays = new Relays();
         var ways = setup.isRelayed() ? relays : PeerAddresses.direct();
@@ -110,33 +110,33 @@ public final class Trial {
         return log;
     }
 
-    /// What the step `found` has created.
+    /// Returns the record of the topics and groups that `Step.Found` has created.
     public TopicWorkload newTopics() {
         return newTopics;
     }
 
     // ---- Load
 
-    /// Tries again while leaders change: on a busy machine they may, and the outcome of a first try is then unknown.
+    /// Creates a topic, with retries: on a busy machine leaders may change, leaving an attempt's outcome unknown.
     public void createTopic(String topic, int queues) throws Failure, InterruptedException {
         var admin = Connections.admin(plan().namesrvAddresses());
         Polling.retry(CREATES_WITHIN, POLL, () -> admin.createTopic(topic, queues, Permission.READ_WRITE));
     }
 
-    /// Starts the usual load on a topic. The caller closes it.
+    /// Starts the standard load on a topic. The caller must close it.
     public SendingApplication send(String topic, SendingApplication.Pace pace) throws ClusterException {
         return under(SendingApplication.start(plan().namesrvAddresses(), topic, SentMessageId.newRun(), pace));
     }
 
-    /// Names the load that the target `busiest` and the step `endure` look at.
+    /// Sets the load that the target `busiest` and the step `endure` observe, and returns it.
     public SendingApplication under(SendingApplication application) {
         load = Optional.of(application);
         return application;
     }
 
-    // ---- Break
+    // ---- Faults
 
-    /// Plays steps as `Step.parse` reads them.
+    /// Runs steps given in the syntax of `Step.parse`.
     public void play(String steps) throws ClusterException, IOException, InterruptedException {
         play(Step.parse(steps));
     }
@@ -195,7 +195,7 @@ public final class Trial {
         active.add(fault);
     }
 
-    /// Lets time pass. A node that a watchdog kills meanwhile is started again.
+    /// Waits for the given time, and restarts any node that a watchdog kills meanwhile.
     public void hold(Duration time) throws ClusterException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
@@ -204,7 +204,8 @@ public final class Trial {
         }
     }
 
-    /// In a process of its own, whose start an operator waits for too.
+    /// Runs `trijet recover` in a separate process, so that the measured time includes its startup, as it would for
+    /// an operator.
     private void recover() throws IOException, InterruptedException {
         log.note("operator: trijet recover");
         long began = System.nanoTime();
@@ -222,7 +223,7 @@ public final class Trial {
         active.clear();
     }
 
-    /// The fault that was injected last.
+    /// Returns the most recently injected fault.
     public InjectedFault last() {
         return injected.getLast();
     }
@@ -231,9 +232,9 @@ public final class Trial {
         return List.copyOf(injected);
     }
 
-    // ---- Judge
+    // ---- Verification
 
-    /// Heals everything, and looks for the acknowledged messages on every replica.
+    /// Heals all faults, and verifies that every replica has the acknowledged messages.
     public VerificationResult prove(String topic, List<Acknowledged> acknowledged)
             throws ClusterException, IOException, InterruptedException {
         play("heal, settle");

@@ -65,7 +65,7 @@ public final class ConsumingApplication implements AutoCloseable {
         return start(new ConsumingApplication(nameServers, subscription));
     }
 
-    /// The same in POP mode, which the group must have for the topic.
+    /// Starts a consumer in POP mode. The group's request mode for the topic must already be POP.
     static ConsumingApplication popping(String nameServers, Subscription subscription) throws ClusterException {
         var application = new ConsumingApplication(nameServers, subscription);
         application.consumer.setClientRebalance(false);
@@ -77,7 +77,7 @@ public final class ConsumingApplication implements AutoCloseable {
             application.begin();
             return application;
         } catch (MQClientException | IllegalStateException e) {
-            // The client throws the latter where a name server does not answer it.
+            // The client throws `IllegalStateException` if a name server does not respond.
             application.close();
             throw RecordingProducer.notStarted(e);
         }
@@ -117,38 +117,39 @@ public final class ConsumingApplication implements AutoCloseable {
         return subscription.group();
     }
 
-    /// All that was given so far, of an ordered one each queue in the order in which it was.
+    /// Returns all deliveries so far. For an ordered consumer, those of each queue are in delivery order.
     public List<DeliveredMessage> deliveries() {
         return List.copyOf(deliveries);
     }
 
-    /// Which messages were given so far.
+    /// Returns the ids of the messages delivered so far.
     Set<SentMessageId> ids() {
         return deliveries.stream().flatMap(one -> one.id().stream()).collect(Collectors.toSet());
     }
 
-    /// True if something was given from each of the brokers.
+    /// Returns whether a message has been received from each of the given broker names.
     public boolean hasHeardOf(Collection<String> brokers) {
         return newestMillis.keySet().containsAll(brokers);
     }
 
-    /// True if something was given from the broker that was stored at that moment of this machine's wall clock, or
-    /// later.
+    /// Returns whether a message stored at wall-clock time `storedMillis` or later has been received from the
+    /// broker name.
     public boolean hasSince(String broker, long storedMillis) {
         return newestMillis.getOrDefault(broker, 0L) >= storedMillis;
     }
 
-    /// How many it was given, for people.
+    /// Describes the number of deliveries, for error messages.
     public String reported() {
         return subscription.group() + " was given " + deliveries.size();
     }
 
-    /// Waits until something was given from each of these places, or nothing new came for `patience`.
+    /// Waits until a message has been delivered from each of the given queue offsets, or until no new message
+    /// arrives within the timeout.
     public void awaitAll(Collection<MessagePlace> owed, Duration patience) throws InterruptedException {
         await(() -> places.containsAll(owed), patience);
     }
 
-    /// Waits until that is so, or nothing new came for `patience`.
+    /// Waits until `isComplete` holds, or until no new message arrives within the timeout.
     public void await(BooleanSupplier isComplete, Duration patience) throws InterruptedException {
         Polling.whileMoving(patience, POLL, places::size, isComplete);
     }

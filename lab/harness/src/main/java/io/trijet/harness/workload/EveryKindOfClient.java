@@ -36,10 +36,10 @@ public final class EveryKindOfClient implements AutoCloseable {
     private static final String GRPC_PRODUCER = "version 5 producer";
     private static final String GRPC_CONSUMER = "version 5 push consumer";
 
-    /// A client got on with a broker name.
+    /// A successful send to, or delivery from, a broker name.
     private record Progress(String broker, long atNanos) {}
 
-    /// Where clients connect, and the broker names.
+    /// The cluster's client endpoints and broker names.
     public record Cluster(String nameServers, GrpcAccess grpc, List<String> brokers) {}
 
     private final Cluster cluster;
@@ -58,7 +58,8 @@ public final class EveryKindOfClient implements AutoCloseable {
         grpcSends = new SendingApplication(pause);
     }
 
-    /// Both `topics(topic)` must exist, with one queue on each broker name. Producers rest for `pause` after a message.
+    /// Starts all clients. Both `topics(topic)` must exist, with one queue on each broker name. Producers sleep for
+    /// `pause` after each message.
     public static EveryKindOfClient start(Cluster cluster, String topic, Duration pause) throws Failure {
         var clients = new EveryKindOfClient(cluster, topic, pause);
         try {
@@ -71,7 +72,7 @@ public final class EveryKindOfClient implements AutoCloseable {
         }
     }
 
-    /// That of the remoting clients, and that of the version 5 clients.
+    /// Returns the topic of the remoting clients and the topic of the version 5 clients.
     public static List<String> topics(String topic) {
         return List.of(topic, topic + "-v5");
     }
@@ -118,8 +119,8 @@ public final class EveryKindOfClient implements AutoCloseable {
                 "send-v5", number -> GrpcAccess.send(producer, own, new SentMessageId(run, 0, number), BODY_BYTES));
     }
 
-    /// For each kind of client and broker name, the times at which it got on. A node chooses the broker names of a
-    /// version 5 producer in turn, so its sends count as one series.
+    /// Returns the times at which each kind of client made progress, as one series per broker name. The version 5
+    /// producer has a single series, because the node assigns its sends to broker names round-robin.
     private Map<String, List<long[]>> series() {
         var series = new LinkedHashMap<String, List<long[]>>();
         series.put(
@@ -152,7 +153,7 @@ public final class EveryKindOfClient implements AutoCloseable {
                 .toList();
     }
 
-    /// The kinds that have not got on with every broker name since then.
+    /// Returns the kinds of client that have made no progress on some broker name since `nanos`.
     public List<String> stuckSince(long nanos) {
         var stuck = series();
         stuck.values()
@@ -161,7 +162,7 @@ public final class EveryKindOfClient implements AutoCloseable {
         return List.copyOf(stuck.keySet());
     }
 
-    /// For each kind, the longest time in which it did not get on with some broker name.
+    /// Returns, for each kind of client, the longest time without progress on any one broker name.
     public Map<String, Long> gapsMillis(long fromNanos, long toNanos) {
         var gaps = new LinkedHashMap<String, Long>();
         series().forEach((kind, each) -> gaps.put(
@@ -173,13 +174,13 @@ public final class EveryKindOfClient implements AutoCloseable {
         return gaps;
     }
 
-    /// Ends the sending.
+    /// Stops the producers.
     public void stop() throws InterruptedException {
         grpcSends.stop();
         ordered.stop();
     }
 
-    /// Of the ordered producer.
+    /// Returns the acknowledged sends of the ordered producer.
     public List<Acknowledged> acknowledged() {
         return ordered.acknowledged();
     }

@@ -30,7 +30,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 /// which commits one of them. The application remembers the orders that it has decided; an unknown order is rolled
 /// back. Offers are sent between the reminders and must be filtered out: `WANTED` selects everything else.
 public final class OrderApplication implements AutoCloseable {
-    /// SQL92 for all but the offers.
+    /// The SQL92 filter that selects orders and reminders, but not offers.
     public static final String WANTED =
             "(kind IN ('order', 'reminder') AND NOT (number < 0)) OR (kind IS NULL AND number BETWEEN 1 AND 2)";
 
@@ -50,7 +50,7 @@ public final class OrderApplication implements AutoCloseable {
 
     private final SendingApplication sending = new SendingApplication(PAUSE);
 
-    /// Orders and their decisions as the application knows them, by id. Any thread.
+    /// The application's record of each order's transaction decision, by message id. Thread-safe.
     private static final class Journal implements TransactionListener {
         private final Map<String, LocalTransactionState> decided = new ConcurrentHashMap<>();
         private final Set<String> asked = ConcurrentHashMap.newKeySet();
@@ -68,7 +68,7 @@ public final class OrderApplication implements AutoCloseable {
             return number % 6 >= 4;
         }
 
-        /// Nothing is known of one that is being sent.
+        /// Returns the recorded decision, or `UNKNOW` for an order that is still being sent.
         @Override
         public LocalTransactionState checkLocalTransaction(MessageExt half) {
             asked.add(half.getKeys());
@@ -84,7 +84,7 @@ public final class OrderApplication implements AutoCloseable {
         producer = RecordingProducer.start(transactions, nameServers, run, pollNameServerMillis);
     }
 
-    /// `run` is 12 hexadecimal digits.
+    /// Starts sending orders and reminders. `run` is a run id of 12 hexadecimal digits.
     public static OrderApplication start(String nameServers, String topic, String run, OptionalInt pollNameServerMillis)
             throws ClusterException {
         var application = new OrderApplication(nameServers, topic, run, pollNameServerMillis);
@@ -103,7 +103,7 @@ public final class OrderApplication implements AutoCloseable {
                 throw e.getCause() instanceof Exception cause ? cause : e;
             }
         });
-        // Of one that is not acknowledged the client does not ask for a decision.
+        // The client does not run the local transaction of an unacknowledged order.
         if (!one.isAcknowledged()) journal.decided.put(id.toString(), LocalTransactionState.ROLLBACK_MESSAGE);
         return one;
     }
@@ -132,19 +132,20 @@ public final class OrderApplication implements AutoCloseable {
         return id.stream() == REMINDERS && id.sequence() % 4 == 3;
     }
 
-    /// Up to ten seconds, so that some are always waiting when a leader dies.
+    /// Returns the message's delivery delay: up to ten seconds, so that some messages are always pending when a
+    /// leader fails.
     private static Duration delay(SentMessageId id) {
         if (id.stream() == ORDERS || isOffer(id)) return Duration.ZERO;
         if (id.sequence() % 4 == 0) return id.sequence() % 8 == 0 ? FIRST_LEVEL : SECOND_LEVEL;
         return Duration.ofMillis(300 + id.sequence() * 137L % 9_700);
     }
 
-    /// Ends the sending. The producer goes on answering the broker's questions.
+    /// Stops sending. The producer keeps responding to the broker's transaction checks.
     public void stop() throws InterruptedException {
         sending.stop();
     }
 
-    /// What is to become of each message.
+    /// Returns each sent message with its expected outcome.
     public List<DeferredMessage> messages() {
         return sending.sent().stream()
                 .map(one -> new DeferredMessage(one, fate(one), delay(one.id())))
@@ -160,8 +161,8 @@ public final class OrderApplication implements AutoCloseable {
         return one.outcome() == AckStatus.FAILED ? Fate.WITHHELD : Fate.OPEN;
     }
 
-    /// Waits until all is decided, and delivered to a consumer that asks for `WANTED`, or nothing new was for
-    /// `patience`.
+    /// Waits until all transactions are decided and `consumer`, which filters by `WANTED`, has received all
+    /// expected messages. Gives up if no new message arrives within the timeout.
     public void awaitSettled(ConsumingApplication consumer, Duration patience) throws InterruptedException {
         var owed = messages().stream()
                 .filter(message -> message.fate() == Fate.DELIVERED)
@@ -171,7 +172,7 @@ public final class OrderApplication implements AutoCloseable {
         consumer.await(() -> unasked().isEmpty() && consumer.ids().containsAll(owed), patience);
     }
 
-    /// Orders that are stored and were left to the broker's question, which has not come.
+    /// Returns the acknowledged orders that are still waiting for the broker's transaction check.
     public List<SentMessageId> unasked() {
         return sending.sent().stream()
                 .filter(SentMessage::isAcknowledged)
@@ -181,7 +182,7 @@ public final class OrderApplication implements AutoCloseable {
                 .toList();
     }
 
-    /// Whether consumers that ask for `WANTED` are to get this message, once it is delivered.
+    /// Returns whether the message matches the filter `WANTED`.
     public static boolean isWanted(SentMessageId id) {
         return !isOffer(id);
     }

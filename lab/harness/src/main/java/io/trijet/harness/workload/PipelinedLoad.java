@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
 /// whole window at once every few seconds, and as soon as a leader is back after a failure. A load that stayed
 /// sustained would take all processors of a small machine, and its messages would take minutes to verify.
 public final class PipelinedLoad implements AutoCloseable {
-    /// More than the 4,096 requests that one node processes at a time.
+    /// The number of sends to keep in flight; more than the 4,096 requests that one node processes at a time.
     public static final int IN_FLIGHT = 4_500;
 
     private static final Duration SUSTAINED_FOR = Duration.ofMillis(500);
@@ -56,7 +56,8 @@ public final class PipelinedLoad implements AutoCloseable {
         return load;
     }
 
-    /// Returns when every broker name acknowledges sends and has most of its window in flight: the time for the fault.
+    /// Waits until every broker name acknowledges sends and has most of its window in flight. The caller should
+    /// then inject the fault.
     public void awaitSaturated() throws ClusterException, InterruptedException {
         if (!Polling.until(PATIENCE, POLL, () -> pipelines.stream().allMatch(SendPipeline::isSaturated)))
             throw new ClusterException("the pipelined load did not build up: " + pipelines, "check the nodes' logs");

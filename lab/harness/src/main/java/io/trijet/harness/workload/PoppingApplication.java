@@ -45,7 +45,7 @@ public final class PoppingApplication implements AutoCloseable {
         }
     }
 
-    /// `run` is 12 hexadecimal digits.
+    /// Starts the producer and the consumer. `run` is a run id of 12 hexadecimal digits.
     public static PoppingApplication start(GrpcAccess access, String topic, String run) throws Failure {
         var application = new PoppingApplication(access, topic, run);
         application.sending.launch("send-grpc", application::send);
@@ -67,12 +67,13 @@ public final class PoppingApplication implements AutoCloseable {
         return ConsumeResult.SUCCESS;
     }
 
-    /// Ends the sending. Returns what was sent.
+    /// Stops sending, and returns the outcomes of all sends.
     public List<SentMessage> stop() throws InterruptedException {
         return sending.stop();
     }
 
-    /// Waits until every acknowledged message was consumed, or nothing new was for `patience`. Returns all that were.
+    /// Waits until every acknowledged message is consumed, or until no new message is consumed within the timeout.
+    /// Returns the ids of the consumed messages.
     public Set<SentMessageId> awaitConsumed(Duration patience) throws InterruptedException {
         var owed = sending.sent().stream()
                 .filter(SentMessage::isAcknowledged)

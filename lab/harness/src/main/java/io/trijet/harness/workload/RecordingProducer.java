@@ -36,13 +36,14 @@ public final class RecordingProducer implements AutoCloseable {
         this.producer = producer;
     }
 
-    /// `run` makes it a client of its own.
+    /// Creates and starts a producer. `run` becomes part of its instance name, so that it gets its own client
+    /// instance.
     public static RecordingProducer start(
             String nameServers, String group, String run, OptionalInt pollNameServerMillis) throws ClusterException {
         return start(new DefaultMQProducer(group, OwnCredentials.hook()), nameServers, run, pollNameServerMillis);
     }
 
-    /// The same for a producer that has been made, and is started here.
+    /// Configures and starts an existing producer, and records its sends.
     static RecordingProducer start(
             DefaultMQProducer producer, String nameServers, String run, OptionalInt pollNameServerMillis)
             throws ClusterException {
@@ -58,7 +59,7 @@ public final class RecordingProducer implements AutoCloseable {
         }
     }
 
-    /// For a producer that the caller has set up and starts.
+    /// Wraps a producer that the caller configures and starts.
     @SuppressWarnings("deprecation") // Hooks can only be registered on the class behind the producer.
     public static RecordingProducer of(DefaultMQProducer producer) {
         var recording = new RecordingProducer(producer);
@@ -70,8 +71,8 @@ public final class RecordingProducer implements AutoCloseable {
         return new ClusterException("the client did not start: " + cause.getMessage(), "try again in a moment", cause);
     }
 
-    /// One look-up before many threads begin: together they would wait for each other's, out of their messages' 3 s.
-    /// False if nobody knows the topic.
+    /// Fetches the topic's route, and returns false if no name server has it. Call this before starting many
+    /// threads, which would otherwise spend their 3 s send timeout waiting for each other's look-ups.
     public boolean findTopic(String topic) {
         try {
             producer.fetchPublishMessageQueues(topic);
@@ -85,13 +86,13 @@ public final class RecordingProducer implements AutoCloseable {
         return record(id, () -> producer.send(message));
     }
 
-    /// All of one key into one queue, which is what an application does that needs an order.
+    /// Sends a message to the queue selected by `key`, so that messages with the same key stay in order.
     public SentMessage sendInOrder(SentMessageId id, Message message, int key) throws InterruptedException {
         return record(
                 id, () -> producer.send(message, (queues, _, which) -> queues.get((int) which % queues.size()), key));
     }
 
-    /// Calls the client and notes how that ended.
+    /// Runs a send call and returns its outcome.
     public SentMessage record(SentMessageId id, Call call) throws InterruptedException {
         attempts.reset();
         long began = System.nanoTime();
@@ -111,7 +112,7 @@ public final class RecordingProducer implements AutoCloseable {
                     isAcknowledged ? "" : result.getSendStatus().name());
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // The client declares and throws anything.
+        } catch (Exception e) { // The client throws many unrelated exception types.
             var outcome = attempts.areAllRejected() ? AckStatus.FAILED : AckStatus.UNKNOWN;
             var why = String.valueOf(e.getMessage())
                     .lines()
@@ -145,7 +146,7 @@ public final class RecordingProducer implements AutoCloseable {
             private boolean mayHaveStored;
         }
 
-        /// Before each message.
+        /// Resets the current thread's counts. Called before each message.
         void reset() {
             current.set(new Tally());
         }
@@ -154,7 +155,7 @@ public final class RecordingProducer implements AutoCloseable {
             return current.get().begun;
         }
 
-        /// After a failed send: true if no attempt can have stored the message.
+        /// Returns true if no attempt of a failed send can have stored the message.
         boolean areAllRejected() {
             var tally = current.get();
             return tally.begun == tally.ended && !tally.mayHaveStored;

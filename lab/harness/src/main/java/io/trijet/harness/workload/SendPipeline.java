@@ -59,7 +59,8 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
     private final String run = SentMessageId.newRun();
     private final List<Acknowledged> acknowledged = new ArrayList<>();
     private final AtomicInteger inFlight = new AtomicInteger();
-    /// A third of a window was acknowledged, so sends have reached every stage of the leader and its followers.
+    /// Whether a third of a window has been acknowledged, which shows that sends have reached every stage of the
+    /// leader and its followers.
     private volatile boolean isFlowing;
 
     private volatile boolean wasLastAcknowledged;
@@ -75,7 +76,7 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
                 queue.topic(), queue.broker(), queue.queue(), 1, new byte[MessageBody.MINIMUM_BYTES], Fields.NONE);
     }
 
-    /// True if the leader acknowledges sends, and at least three quarters of the window are in flight.
+    /// Returns whether the leader is acknowledging sends and at least three quarters of the window are in flight.
     boolean isSaturated() {
         return isFlowing && wasLastAcknowledged && inFlight.get() >= window * 3 / 4;
     }
@@ -134,7 +135,7 @@ final class SendPipeline implements Callable<List<Acknowledged>> {
         inFlight.set(window);
     }
 
-    /// Each send is a stream of its own, because concurrent sends have no guaranteed order.
+    /// Returns the id of a send. Each send is a separate stream, because concurrent sends have no guaranteed order.
     private SentMessageId id(int number) {
         return new SentMessageId(run, number, 0);
     }

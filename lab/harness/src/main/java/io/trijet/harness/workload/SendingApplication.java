@@ -34,42 +34,44 @@ public final class SendingApplication implements AutoCloseable {
     private final List<RecordingProducer> producers = new ArrayList<>();
     private final SendingThreads threads;
 
-    /// Rate of sending: `pause` after each message of a thread.
+    /// The parameters of the load. Each thread sleeps for `pause` after each message.
     public record Pace(int threads, Duration pause, int bodyBytes, OptionalInt pollNameServerMillis) {
-        /// Small messages.
+        /// Creates a pace with small (256-byte) messages.
         public Pace(int threads, Duration pause, OptionalInt pollNameServerMillis) {
             this(threads, pause, SMALL_BODY_BYTES, pollNameServerMillis);
         }
     }
 
-    /// Sends nothing until `launch`. Each thread rests for `pause` after a message that was acknowledged.
+    /// Creates an application that sends nothing until `launch`. Each thread sleeps for `pause` after an
+    /// acknowledged message.
     public SendingApplication(Duration pause) {
         threads = new SendingThreads(pause, this::record);
     }
 
-    /// Starts one more thread.
+    /// Starts an additional sending thread.
     public void launch(String name, SendingThreads.Turn turn) {
         threads.launch(name, turn);
     }
 
-    /// The producer is closed with this application.
+    /// Registers the producer to be closed with this application, and returns it.
     public RecordingProducer owning(RecordingProducer producer) {
         producers.add(producer);
         return producer;
     }
 
-    /// `run` is 12 hexadecimal digits.
+    /// Starts sending to the topic with a new producer. `run` is a run id of 12 hexadecimal digits.
     public static SendingApplication start(String nameServers, String topic, String run, Pace pace)
             throws ClusterException {
         return start(producer(nameServers, topic, run, pace), topic, run, pace);
     }
 
-    /// The same with a producer that the caller has set up.
+    /// Starts sending to the topic with the given producer.
     public static SendingApplication start(RecordingProducer producer, String topic, String run, Pace pace) {
         return sendAnywhere(producer, run, pace, id -> message(topic, "", id, pace));
     }
 
-    /// The same with tags, and with one more thread whose messages have keys: all of one key go into one queue.
+    /// Starts sending tagged messages, with an additional thread that sends by key: messages with the same key go
+    /// to the same queue.
     public static SendingApplication startWithKeys(String nameServers, String topic, String run, Pace pace)
             throws ClusterException {
         var producer = producer(nameServers, topic, run, pace);
@@ -118,27 +120,28 @@ public final class SendingApplication implements AutoCloseable {
         return acknowledged.sum();
     }
 
-    /// Waits until so many are acknowledged. False if for `patience` not one more was.
+    /// Waits until `wanted` sends are acknowledged. Returns false if no new acknowledgement arrives within the
+    /// timeout.
     public boolean awaitAcknowledged(long wanted, Duration patience) throws InterruptedException {
         return Polling.whileMoving(patience, POLL, this::acknowledgedCount, () -> acknowledgedCount() >= wanted);
     }
 
-    /// The sends that were not acknowledged.
+    /// Returns the sends that were not acknowledged.
     public Stream<SentMessage> failed() {
         return sent.stream().filter(one -> !one.isAcknowledged());
     }
 
-    /// Sends that did not end with `SEND_OK`: what an application would have to handle.
+    /// Returns the number of sends that did not end with `SEND_OK`, and that an application would have to handle.
     public long failedCount() {
         return failed().count();
     }
 
-    /// Those of them of which nobody said that they are not stored.
+    /// Returns the number of unacknowledged sends that may have been stored.
     public long unknownCount() {
         return failed().filter(one -> one.outcome() != AckStatus.FAILED).count();
     }
 
-    /// Those of them that began before this moment.
+    /// Returns the number of unacknowledged sends that started before `nanos`.
     public long failedBegunBefore(long nanos) {
         return failed().filter(one -> one.beganNanos() - nanos < 0).count();
     }
@@ -147,7 +150,7 @@ public final class SendingApplication implements AutoCloseable {
         return failed().findFirst().map(SentMessage::why).orElse("");
     }
 
-    /// In the order in which they ended.
+    /// Returns the acknowledged sends in completion order.
     public List<Acknowledged> acknowledged() {
         return sent.stream()
                 .filter(SentMessage::isAcknowledged)
@@ -155,19 +158,19 @@ public final class SendingApplication implements AutoCloseable {
                 .toList();
     }
 
-    /// How long nothing was acknowledged within these times.
+    /// Returns the longest time without an acknowledgement in the given interval.
     public long gapMillis(long fromNanos, long toNanos) {
         return Gaps.longestMillis(sent, fromNanos, toNanos);
     }
 
-    /// How many each shard acknowledged.
+    /// Returns the number of acknowledged sends per broker name.
     public Map<String, Long> byShard() {
         var counts = new HashMap<String, Long>();
         for (var one : sent) one.place().ifPresent(at -> counts.merge(at.queue().broker(), 1L, Long::sum));
         return counts;
     }
 
-    /// How it goes, for people.
+    /// Describes the send counts and the last error.
     public String reported() {
         return acknowledgedCount() + " sends acknowledged, " + failedCount() + " not"
                 + failed().reduce((_, last) -> last)
@@ -175,12 +178,12 @@ public final class SendingApplication implements AutoCloseable {
                         .orElse("");
     }
 
-    /// All sends that have ended, in that order.
+    /// Returns all completed sends in completion order.
     public List<SentMessage> sent() {
         return List.copyOf(sent);
     }
 
-    /// Waits for what is on its way: each send ends by itself. Returns all of them.
+    /// Stops sending, waits for the sends in flight to complete or time out, and returns all sends.
     public List<SentMessage> stop() throws InterruptedException {
         threads.stop();
         return sent();

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /// Threads that send continuously, each one message at a time. Started and stopped by one thread.
 public final class SendingThreads {
-    /// What an application does when nobody takes its messages, in place of trying as fast as it can.
+    /// The backoff after a failed send; a real application would not retry in a tight loop either.
     private static final Duration RESTS_AFTER_FAILURE = Duration.ofMillis(20);
 
     private final Duration pause;
@@ -19,17 +19,18 @@ public final class SendingThreads {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean isStopped;
 
-    /// Sends the message of this number.
+    /// Sends the message with the given sequence number.
     public interface Turn {
         SentMessage take(int number) throws InterruptedException;
     }
 
-    /// The same where there is a last one: empty if there are no more to be sent.
+    /// Sends the message with the given sequence number, or returns empty if there are no more messages.
     public interface LimitedTurn {
         Optional<SentMessage> take(int number) throws InterruptedException;
     }
 
-    /// `pause` follows each acknowledged message; `record` receives each send's outcome on the sending thread.
+    /// Creates a set of threads that sleep for `pause` after each acknowledged message. `record` receives each
+    /// send's outcome on the sending thread.
     public SendingThreads(Duration pause, Consumer<SentMessage> record) {
         this(pause, RESTS_AFTER_FAILURE, record);
     }
@@ -60,12 +61,12 @@ public final class SendingThreads {
         }));
     }
 
-    /// Nothing is on its way, and nothing will be.
+    /// Returns whether all sending threads have exited.
     public boolean areDone() {
         return threads.stream().noneMatch(Thread::isAlive);
     }
 
-    /// Waits for what is on its way: each send ends by itself.
+    /// Stops the threads, and waits for the sends in flight to complete or time out.
     public void stop() throws InterruptedException {
         isStopped = true;
         for (var thread : threads) thread.join();

@@ -33,11 +33,11 @@ public record ChallengeEndpoints(
     private static final int DEFAULT_COUNT = 1_000;
     private static final int DEFAULT_SIZE = 1_024;
 
-    /// A benchmark's figures are small, what it sends is not: it is kept on the disk until its end.
+    /// The maximum number of messages in a benchmark, which keeps them all on disk until it ends.
     private static final int BENCHMARK_MAXIMUM_MESSAGES = 10_000_000;
     private static final int BENCHMARK_MESSAGES = 1_000_000;
 
-    /// Where there is something to promote there is one shard.
+    /// The broker name that `promote` applies to. Modes with promotion have only one shard.
     private static final String FIRST_BROKER_NAME = ClusterShape.of(ClusterMode.SYNC, ClusterPlan.Flush.SYNC)
             .brokerNames()
             .getFirst();
@@ -86,12 +86,12 @@ public record ChallengeEndpoints(
         return given.number("count", ClusterPlan.MAXIMUM_NODES, 1, ClusterPlan.MAXIMUM_NODES);
     }
 
-    /// How many messages are sent.
+    /// Returns the parameter `count`: the number of messages to send.
     static int count(Parameters given) {
         return given.number("count", DEFAULT_COUNT, 1, MAXIMUM_COUNT);
     }
 
-    /// How many bytes each of them has.
+    /// Returns the parameter `size`: the bytes per message.
     static int size(Parameters given) {
         return given.number("size", DEFAULT_SIZE, MessageBody.MINIMUM_BYTES, MAXIMUM_SIZE);
     }
@@ -107,7 +107,7 @@ public record ChallengeEndpoints(
         return name;
     }
 
-    /// The same operation as under `/v1`, which here ends with who asked for it.
+    /// Runs a benchmark like `/v1/bench`, but cancels it when the caller disconnects.
     private Reply benchmark(Parameters given) {
         var options = comparison(List.of(mode(given).orElse(ClusterMode.RAFT).word()), given);
         return new StreamedOperation(

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// actions.
 public record ClusterReader(
         Supervisor supervisor, ClusterObserver observer, Challenge challenge, Evidence evidence, ActiveFaults faults) {
-    /// What one look gives, if there is a cluster. Called by one thread only.
+    /// Polls the cluster once; empty if there is no cluster. Called by one thread only.
     Optional<ClusterView> look() throws InterruptedException {
         var view = observer.observe();
         observer.failovers().acknowledged(evidence.meter()::firstAcknowledgedAfter);

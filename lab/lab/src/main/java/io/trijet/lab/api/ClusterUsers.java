@@ -21,7 +21,7 @@ public record ClusterUsers(Supervisor supervisor, NodeApiClient http) implements
                     http.requireAccess(node, given, action);
                     return Optional.empty();
                 } catch (IOException e) {
-                    // The next one may know.
+                    // Try the next node.
                 }
             }
         } catch (NodeApiClient.Rejected e) {

@@ -41,7 +41,7 @@ public record ControlEndpoints(
         implements LabServer.Endpoints {
     private static final String WAIT = "wait";
     private static final int DEFAULT_PER_SECOND = 100;
-    /// Then one more may fail.
+    /// The default number of nodes to add. Two more nodes let the cluster tolerate one more failure.
     private static final int DEFAULT_ADDED = 2;
 
     private interface NodeAction {
@@ -85,13 +85,14 @@ public record ControlEndpoints(
         routes.post(path, request -> made(action, request));
     }
 
-    /// Everything but how long to wait stands in the body: what stands elsewhere is not passed over.
+    /// Runs the action, rejecting any query parameter except `wait`. All other parameters belong in the body, and
+    /// misplaced ones must not be silently ignored.
     private static Object made(LabRoutes.Action action, ServerRequest request) throws Exception {
         Parameters.ofQuery(request, List.of(WAIT));
         return action.answer(request);
     }
 
-    /// How many faults are gone.
+    /// Returns the response body that reports the number of healed faults.
     private static Map<String, Integer> healed(int count) {
         return Map.of("healed", count);
     }
@@ -179,7 +180,7 @@ public record ControlEndpoints(
         return options;
     }
 
-    // ---- Clusters of their own
+    // ---- Temporary clusters
 
     private Object bench(ServerRequest request) throws InterruptedException {
         var given = Parameters.ofBody(request, "modes", "messages", "size", "crash");
@@ -195,7 +196,8 @@ public record ControlEndpoints(
         });
     }
 
-    /// One of the five of level 14: how it happens, then how it does not.
+    /// Demonstrates one of the five classic bugs of level 14: first the failure, then the configuration that avoids
+    /// it.
     private Object bug(ServerRequest request) throws InterruptedException {
         Parameters.ofBody(request);
         var number = named(request, "n");
@@ -211,7 +213,8 @@ public record ControlEndpoints(
                 progress -> errands.show(bug, progress, _ -> {}));
     }
 
-    /// For who brings clusters without the lab: as long as the answer is read.
+    /// Keeps the lab's nodes stopped for as long as the caller reads the response. Used by external commands that
+    /// start their own clusters.
     private Object standStill(ServerRequest request) {
         Parameters.ofBody(request);
         return new StreamedOperation(
@@ -221,7 +224,8 @@ public record ControlEndpoints(
                 (_, listener) -> errands.standStill(listener));
     }
 
-    /// What it came to, if it ends while the caller waits.
+    /// Starts an operation, and returns its result if it finishes within the caller's `wait` time. Otherwise
+    /// responds with 202 and the running operation.
     private Object operate(ServerRequest request, String kind, String text, Work work) throws InterruptedException {
         var patience = Waiting.parse(request.query().first(WAIT).asOptional());
         var begun = operations.start(kind, text, work);

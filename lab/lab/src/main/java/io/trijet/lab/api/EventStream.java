@@ -41,25 +41,25 @@ public final class EventStream implements AutoCloseable {
     private volatile Optional<State> latest = Optional.empty();
     private boolean isClosed;
 
-    /// Limits for listeners. `listeners`: how many at once. `waiting`: events that may wait for one,
-    /// besides the newest state. `beat`: how often a comment is sent. `stuck`: how long one write may take.
+    /// The limits for listeners. `listeners` is the maximum connected at once, `waiting` the maximum events queued
+    /// for each (besides the latest state), `beat` the heartbeat interval, and `stuck` the write timeout.
     public record Limits(int listeners, int waiting, Duration beat, Duration stuck) {
         public static Limits standard() {
             return new Limits(64, 256, Duration.ofSeconds(5), Duration.ofSeconds(10));
         }
     }
 
-    /// One event, ready to be written; `id` is empty where there is nothing to resume.
+    /// An encoded event. `id` is empty for an event that a listener cannot resume from.
     private record Encoded(String event, String id, String data) {}
 
-    /// One connection, and what waits to be written to it: one state, the newest, and a bounded number of
-    /// everything else. Any thread puts in and never waits; the listener's own thread takes out.
-    /// `writingSinceNanos` is empty while nothing is written.
+    /// One connection and its outgoing queue: the latest state, and a bounded number of other events. Any thread
+    /// may enqueue without blocking; the listener's own thread dequeues. `writingSinceNanos` is empty unless a
+    /// write is in progress.
     private static final class Listener {
         private final Thread thread = Thread.currentThread();
         private final BlockingQueue<Encoded> waiting;
         private final AtomicReference<Optional<Encoded>> state = new AtomicReference<>(Optional.empty());
-        /// As many as wait, the state among them.
+        /// One permit for each queued event, including the state.
         private final Semaphore available = new Semaphore(0);
         volatile OptionalLong writingSinceNanos = OptionalLong.empty();
 
@@ -67,26 +67,27 @@ public final class EventStream implements AutoCloseable {
             waiting = new ArrayBlockingQueue<>(limit);
         }
 
-        /// Takes the place of one that is not written yet.
+        /// Queues the state, replacing any state that has not been written yet.
         void putState(Encoded reported) {
             if (state.getAndSet(Optional.of(reported)).isEmpty()) available.release();
         }
 
-        /// False if as many wait as may: this one is not put in.
+        /// Queues an event. Returns false, without queuing it, if the queue is full.
         boolean put(Encoded reported) {
             if (!waiting.offer(reported)) return false;
             available.release();
             return true;
         }
 
-        /// The next, what happened before how it stands; empty if nothing came within `patience`.
+        /// Removes and returns the next item to write; events come before the state. Returns empty on timeout.
         Optional<Encoded> take(Duration patience) throws InterruptedException {
             if (!available.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) return Optional.empty();
             var next = waiting.poll();
             return next == null ? state.getAndSet(Optional.empty()) : Optional.of(next);
         }
 
-        /// Interrupted, a virtual thread that writes to a socket closes it.
+        /// Disconnects the listener by interrupting its virtual thread, which closes the socket if a write is
+        /// blocked.
         void disconnect(String why) {
             LOG.info("listener disconnected reason=\"{}\"", why);
             thread.interrupt();
@@ -97,7 +98,7 @@ public final class EventStream implements AutoCloseable {
         this.limits = limits;
     }
 
-    /// A new picture. Also the moment at which stuck listeners are noticed.
+    /// Publishes a new state, and disconnects listeners whose write has timed out.
     public void publish(State state) {
         latest = Optional.of(state);
         if (listeners.isEmpty()) return;
@@ -136,12 +137,13 @@ public final class EventStream implements AutoCloseable {
         return new Encoded("happening", Long.toString(happening.id()), AnswerJson.text(happening));
     }
 
-    /// How many listen now.
+    /// Returns the number of connected listeners.
     public int listenerCount() {
         return listeners.size();
     }
 
-    /// Writes events until the caller goes or is disconnected. A `LabProblem` if it cannot be served at all.
+    /// Returns a reply that streams events until the connection ends. Throws `LabProblem` if the listener cannot be
+    /// accepted.
     Reply serve(ServerRequest request, EventLog eventLog) {
         var after = resumesAfter(request);
         return response -> {
@@ -185,7 +187,7 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// A listener and where it is written to.
+    /// A listener and the sink that its events are written to.
     private record Line(Listener listener, SseSink sink) {
         void write(Encoded reported) {
             var event = SseEvent.builder().name(reported.event()).data(reported.data());
@@ -193,8 +195,8 @@ public final class EventStream implements AutoCloseable {
             emit(event.build());
         }
 
-        /// The first message to a new listener. It carries an id, so the listener can resume even if no event
-        /// has occurred yet.
+        /// Writes the first message to a new listener. It carries an id, so the listener can resume even if no
+        /// event has occurred yet.
         void writeFirst(Optional<State> state, long newestId) {
             var id = Long.toString(newestId);
             if (state.isPresent()) write(new Encoded("state", id, AnswerJson.text(state.get())));
@@ -243,7 +245,7 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// Disconnects all; nobody is served any more.
+    /// Disconnects all listeners and rejects new ones.
     @Override
     public synchronized void close() {
         isClosed = true;

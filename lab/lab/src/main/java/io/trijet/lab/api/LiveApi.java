@@ -38,15 +38,15 @@ public record LiveApi(
     /// Active faults, and those that can be injected.
     record FaultsPage(List<State.Fault> active, List<ActiveFaults.Choice> available) {}
 
-    /// Null if nothing was compared yet.
+    /// The response of `/v1/bench`. `last` is the latest comparison of modes, or null if none has run.
     record Compared(Comparisons.@Nullable Kept last) {}
 
-    /// A node's part in a shard.
+    /// A node's replica of one shard.
     record Part(
             @JsonUnwrapped State.Replica replica,
             @JsonProperty("group") String brokerName) {}
 
-    /// One node: its process, its part in each shard, the last lines of its log.
+    /// The response for one node: its process, its replica of each shard, and the last lines of its log file.
     record NodePage(
             @JsonUnwrapped LabNode process,
             @JsonProperty("groups") List<Part> shards,
@@ -76,7 +76,7 @@ public record LiveApi(
         get(routes, "/v1/faults", _ -> faults(), _ -> Tables.faults(faults().active()));
         routes.get("/v1/state", _ -> watch.state());
         routes.get("/v1/leader", _ -> challenge.leaderStatus());
-        // The oldest first.
+        // Operations are listed oldest first.
         routes.get("/v1/operations", _ -> Map.of("operations", operations.all()));
         routes.get("/v1/bench", _ -> new Compared(comparisons.last().orElse(null)));
         routes.get("/v1/bench/report", _ -> Reply.html(comparisons.lastReport()));
@@ -98,7 +98,7 @@ public record LiveApi(
         });
     }
 
-    /// The processes alone: nobody is asked.
+    /// Returns the state of the node processes, without querying the nodes.
     private LabCluster processes() {
         var plan = cluster.supervisor().plan();
         if (plan.isEmpty()) return new LabCluster(Optional.empty(), List.of());
@@ -126,7 +126,7 @@ public record LiveApi(
                         shards().stream().map(State.Shard::brokerName).toList()));
     }
 
-    /// As its process is now.
+    /// Returns the node's status, with the current state of its process.
     LabNode node(NodePlan plan) {
         return processes().nodes().stream()
                 .filter(node -> node.node().equals(plan.name()))

@@ -20,10 +20,10 @@ import tools.jackson.databind.JsonNode;
 public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements LabServer.Endpoints {
     private static final String PATH = "/v1/console/";
     private static final Duration QUICK = Duration.ofSeconds(5);
-    /// Longer than a node waits for a leader to take what it sends.
+    /// The timeout for mutating requests. It exceeds the time that a node waits for a leader to accept a request.
     private static final Duration LONG = Duration.ofSeconds(35);
 
-    /// The routes that change something, with their fields.
+    /// The mutating routes, with the body fields that each accepts.
     private static final Map<String, List<String>> CHANGES = Map.of(
             "send-again", List.of("consumer", "id", "sentAgain"),
             "reset-preview", List.of("consumer", "topic", "group", "queue", "to", "millis", "offset"),
@@ -50,20 +50,21 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
 
     private record Asked(NodePlan node, JsonNode answer) {}
 
-    /// One that does not answer is followed by the next.
+    /// Sends a GET request to each running node in turn, and returns the first response.
     private Asked asked(String path) throws NodeApiClient.Rejected, InterruptedException {
         for (var node : supervisor.running()) {
             try {
                 return new Asked(node, http.get(node, path, QUICK));
             } catch (IOException _) {
-                // It may hang, or have died just now.
+                // The node may be hung or may just have exited. Try the next one.
             }
         }
         throw new LabProblem(
                 503, "no node is responding", "start one with ./trijet up, or with the buttons on the Overview page");
     }
 
-    /// Only one node is given it: if the answer is lost, what became of it is not known.
+    /// Forwards a mutating request to one node. It is not retried, because its outcome is unknown if the response
+    /// is lost.
     private JsonNode change(String name, Object body) throws NodeApiClient.Rejected, InterruptedException {
         var node = asked(PATH + "access").node();
         try {

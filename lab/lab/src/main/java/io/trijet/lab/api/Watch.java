@@ -40,7 +40,7 @@ public final class Watch implements AutoCloseable {
     private final Thread thread;
     private volatile Picture picture;
 
-    /// State that callers get, and the snapshot that it was made from.
+    /// The state returned to callers, and the snapshot that it was derived from.
     private record Picture(ClusterSnapshot snapshot, State state) {}
 
     private Watch(ClusterReader cluster, EventLog eventLog, Consumer<State> listener) {
@@ -51,19 +51,19 @@ public final class Watch implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("watch").unstarted(this::run);
     }
 
-    /// The listener receives each new state.
+    /// Starts polling. `listener` receives each new state.
     public static Watch start(ClusterReader cluster, EventLog eventLog, Consumer<State> listener) {
         var watch = new Watch(cluster, eventLog, listener);
         watch.thread.start();
         return watch;
     }
 
-    /// As of the last look.
+    /// Returns the state as of the last poll.
     public State state() {
         return picture.state();
     }
 
-    /// The nodes, with what is known of them, as their processes are now.
+    /// Returns the nodes' status from the last poll, updated with the given process states.
     public List<LabNode> nodes(ClusterView processes) {
         var now = picture.snapshot().next(processes);
         return now.nodes().stream().map(node -> node(now, node)).toList();
@@ -90,7 +90,7 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    /// A failed poll is skipped: monitoring must continue.
+    /// Polls the cluster once. A failure is logged and skipped, because monitoring must continue.
     private void look(boolean isSampling) throws InterruptedException {
         try {
             var before = picture.snapshot();
@@ -106,7 +106,8 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    /// Also reports the failed sends and outages of the lab's own producer in that second.
+    /// Returns the sample for the last second, and logs events for the failed sends and outages of the lab's
+    /// producer.
     private Sample sample(ClusterSnapshot snapshot) {
         var sends = cluster.evidence().meter().look();
         for (var draft : happenings(sends, snapshot.atMillis())) eventLog.add(draft);
